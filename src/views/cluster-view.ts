@@ -95,6 +95,8 @@ export interface ResourceView {
   readonly agent: string | null;
   /** The `ip` parameter, if there is one. */
   readonly address: string | null;
+  /** Where it, or its members, mount file systems. */
+  readonly directories?: readonly string[];
   readonly isFenceDevice: boolean;
   /** All that it does is to provide locks, volumes or mounts. */
   readonly isStorage?: true;

@@ -85,12 +85,15 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
       primitivesOf(each.resource).some((one) => primitives.includes(one)),
   )?.ticket;
   const exitReason = failuresOf(cluster, resource)[0]?.reason;
+  const mounts = primitives.filter(({ agent }) => agentName(agent).endsWith(':Filesystem'));
+  const directories = [...new Set(mounts.flatMap((each) => cluster.parameters(each, null).get('directory') ?? []))];
   return {
     id: resource.id,
     kind: resource.kind,
     parent,
     agent: single && resource.children[0]?.kind !== 'group' ? agentName(single.agent) : null,
     address: single ? (cluster.parameters(single, null).get('ip') ?? null) : null,
+    ...(directories.length > 0 && { directories }),
     isFenceDevice: first?.isFenceDevice ?? false,
     ...(first && primitives.every(({ agent }) => STORAGE_AGENTS.test(agentName(agent))) && { isStorage: true }),
     promotable: resource.kind === 'clone' && resource.promotable,

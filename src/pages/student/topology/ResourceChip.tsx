@@ -1,13 +1,13 @@
 import type { CSSProperties } from 'react';
 import { entryOf } from '../../../kernel/records';
-import { shortened } from '../../../text/width';
 import { useMessages } from '../../messages';
 import { isActiveTwice, isPromotedTwice } from '../../shared/state/health';
 import { Control } from './Control';
-import { type Chip, isHelper, isPinned, plainId } from './chips';
-import { classes, useDrawing } from './drawing';
+import { type Chip, isGroup, isPinned, plainId } from './chips';
+import { classes, type Drawing, useDrawing } from './drawing';
 import { Glyph } from './Glyph';
-import { type Layout, unitOf } from './layout/layout';
+import { chipLabel } from './labels';
+import { unitOf } from './layout/layout';
 import { mechanismMessages } from './mechanism/messages';
 import { StepNumber } from './mechanism/Steps';
 import { topologyMessages } from './messages';
@@ -17,18 +17,13 @@ import { isSbdDevice } from './sbd/fencing';
 import { isBackground } from './scene/services';
 import { isGuestResource } from './services/guests';
 
-function detailOf(chip: Chip, isMember: boolean, isFirst: boolean, selected: string | null): number {
-  if (isPinned(chip, selected)) return DETAIL.trouble;
+function detailOf({ chip, isMember, isFirst }: ChipProps, { scene, selectedResource }: Drawing): number {
+  if (isPinned(chip, selectedResource)) return DETAIL.trouble;
+  if (scene.hasWholeNames && isGroup(chip) && chip.machine !== null) return DETAIL.trouble;
   if (chip.isNamed) return DETAIL.namedResource;
   if (isMember) return DETAIL.groupMember;
-  if (isHelper(chip)) return DETAIL.helper;
+  if (chip.isHelper) return DETAIL.helper;
   return isFirst ? DETAIL.trouble : DETAIL.resource;
-}
-
-/** Beside a stack, a chip has one line. It shares that with its mark, and with the count of hidden chips. */
-function briefLabel({ label, machine, state }: Chip, layout: Layout): string {
-  const width = unitOf(layout, machine)?.box.width;
-  return width ? shortened(label.replace(/-clone$/, ''), width - (state === 'started' ? 48 : 62), 14) : label;
 }
 
 interface ChipProps {
@@ -42,7 +37,8 @@ interface ChipProps {
 export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipProps) {
   const t = useMessages(topologyMessages).resource;
   const { believedRunning } = useMessages(mechanismMessages);
-  const { view, scene, layout, actions, selectedResource } = useDrawing();
+  const drawing = useDrawing();
+  const { view, scene, layout, actions, selectedResource } = drawing;
   const { resource, state, machine, managed, members } = chip;
   const { id, address, lacksTicket } = resource;
   const isRival = state === 'promoted' && isPromotedTwice(resource);
@@ -56,7 +52,10 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
     !managed && !isMember && t.unmanaged,
     machine === null && state === 'stopped' && lacksTicket && t.noTicket,
   ].filter(Boolean);
-  const isOpen = state !== 'lost' && (!isHelper(chip) || isPinned(chip, selectedResource));
+  const isOpen = state !== 'lost' && (!chip.isHelper || isPinned(chip, selectedResource));
+  const detail = isTwice && !isMember ? DETAIL.trouble : detailOf({ chip, isMember, isFirst }, drawing);
+  // A row has a place for each chip, so none is left out.
+  const row = unitOf(layout, machine)?.row;
   const step = view.mechanism.steps.find((each) => each.machine === machine && each.resource === plainId(id));
 
   // The label begins with the visible text, so that voice control finds the chip.
@@ -79,8 +78,13 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
         !managed && 'is-unmanaged',
         id === selectedResource && 'is-selected',
       )}
-      style={isPartial ? ({ '--share': `${100 * chip.runningShare}%` } as CSSProperties) : undefined}
-      data-detail={isTwice && !isMember ? DETAIL.trouble : detailOf(chip, isMember, isFirst, selectedResource)}
+      style={
+        {
+          ...(!isMember && row?.pills.get(chip.key)),
+          ...(isPartial && { '--share': `${100 * chip.runningShare}%` }),
+        } as CSSProperties
+      }
+      data-detail={row ? undefined : detail}
       data-counted={chip.label}
       data-slide={isMember ? undefined : chip.key}
       data-place={machine ?? ''}
@@ -104,14 +108,14 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
           )}
           {isTwice && !isRival && !scene.isDetailed && <Glyph name="warning" />}
           {isGuestResource(resource) && !isTwice && state === 'started' && <Glyph name="screen" />}
-          {scene.hasStacks ? briefLabel(chip, layout) : chip.label}
+          {chipLabel(chip, scene, layout)}
         </span>
         {note.length > 0 && (scene.isDetailed || !managed) && (
           <span className="chip-state" data-detail={DETAIL.resourceState}>
             {note.join(', ')}
           </span>
         )}
-        {(scene.isDetailed || !layout.isRow) &&
+        {(scene.isDetailed || !(layout.isRow || scene.hasStacks)) &&
           address !== null &&
           machine !== null &&
           !isMember &&

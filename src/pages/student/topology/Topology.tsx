@@ -4,13 +4,13 @@ import { useMessages } from '../../messages';
 import { useSize } from '../../shared/ui/use-size';
 import { NOTHING_PLANNED } from '../outline/tally';
 import type { TopologyActions } from './actions';
+import { choosePicture, isInSight } from './choose-picture';
 import { classes, type Drawing, DrawingContext } from './drawing';
 import { Headline } from './Headline';
-import { type Layout, layOut } from './layout/layout';
 import { Narration } from './mechanism/Narration';
 import { LazyOrders } from './orders/LazyOrders';
 import { Room } from './room/Room';
-import { type SceneOptions, sceneOf } from './scene/scene';
+import type { SceneOptions } from './scene/scene';
 import { isAboutStorage, loadStoragePicture } from './storage/load';
 import { useScrollToSelection } from './use-scroll-to-selection';
 import { useSlide } from './use-slide';
@@ -41,9 +41,6 @@ export interface TopologyProps
   /** Drawn over the room. */
   readonly children?: ReactNode;
 }
-
-/** `fits` goes by the steady height, which can be less than the box has. */
-const isWhole = (layout: Layout, boxHeight: number) => layout.fits || layout.height * layout.scale <= boxHeight;
 
 /** Draws the scene of a view. It needs no engine: `sceneViewOf` makes a view of any world. */
 export function Topology(props: TopologyProps) {
@@ -79,30 +76,25 @@ function Picture(props: TopologyProps) {
   const height = useSteadyHeight(size.height);
   const { drawing, pieces } = useMemo(() => {
     const isFigure = !actions.selectResource;
-    const ordinary = sceneOf(view, { level, subject, plan, isTrimmed, keepsStores, isFigure, aspects });
-    const stacked = storage?.layOutStorage(
+    const { scene, layout, pieces } = choosePicture(
       view,
-      ordinary,
-      { width, height },
-      {
+      { width, height, boxHeight: size.height },
+      { level, subject, plan, isTrimmed, keepsStores, isFigure, aspects },
+      storage && {
+        layOut: storage.layOutStorage,
         plan,
         selectedDisk,
+        selectedResource,
         keepsAll: selectedPart !== undefined,
         mayScroll: actions.selectPart !== undefined && !isTrimmed,
         hasTable: isOptional,
         isFigure: aspects !== undefined,
       },
     );
-    const plain = { scene: ordinary, layout: layOut(view, ordinary, { width, height }) };
-
-    // The storage is scrolled only for a selected part, or where the ordinary picture would be too.
-    const isKept = stacked && (selectedPart || isWhole(stacked.layout, size.height) || !plain.layout.fits);
-    const picture = isKept ? stacked : undefined;
-    const { scene, layout } = picture ?? plain;
 
     const selection = { selectedMachine, selectedResource, selectedPart, selectedOrder, selectOrder };
     const drawing: Drawing = { view, actions, scene, layout, subject, plan, fencePaths, ...selection };
-    return { drawing, pieces: picture?.layout.storage };
+    return { drawing, pieces };
   }, [
     storage,
     keepsStores,
@@ -127,7 +119,7 @@ function Picture(props: TopologyProps) {
 
   const { layout } = drawing;
   const spare = Math.floor(size.height / layout.scale) - layout.margin - layout.height;
-  const isDrawn = width > 0 && (!isOptional || isWhole(layout, size.height));
+  const isDrawn = width > 0 && (!isOptional || isInSight(layout, size.height));
   return (
     <div className="topology" style={{ height: props.height }}>
       {headline && <Headline view={view} level={level} />}
@@ -141,7 +133,12 @@ function Picture(props: TopologyProps) {
       >
         {isDrawn && (
           <div
-            className={classes('drawing', layout.isRow && 'is-row', pieces && 'has-stacks')}
+            className={classes(
+              'drawing',
+              layout.isRow && 'is-row',
+              layout.grounds && drawing.scene.hasWholeNames && 'is-site-map',
+              pieces && 'has-stacks',
+            )}
             data-level={level}
             data-focus={drawing.scene.focus}
             ref={root}

@@ -1,6 +1,7 @@
 import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import type { IdleState, PlaceState, ResourceView } from '../../../views/cluster-view';
+import { isGuestResource } from './services/guests';
 
 export type ChipState = PlaceState | IdleState;
 
@@ -18,6 +19,8 @@ export interface Chip {
   readonly runningShare: number;
   /** The open task names it, or a part of it. */
   readonly isNamed: boolean;
+  /** Fence devices and the booth daemon's group only distract from the service that they are there for. */
+  readonly isHelper: boolean;
   readonly managed: boolean;
   readonly label: string;
   readonly members: readonly Chip[];
@@ -54,6 +57,7 @@ export function chipOf(view: PublicView, resource: ResourceView, machine: string
     isUnnoticed,
     runningShare: place?.state === 'started' && stopped.length > 0 ? 1 - stopped.length / members.length : 1,
     isNamed: words.some((word) => ids.includes(word)),
+    isHelper: resource.isFenceDevice || members.some((member) => member.resource.agent?.endsWith(':booth-site')),
     key: place && (isInstance || place !== resource.places[0]) ? `${resource.id} ${machine}` : resource.id,
     resource,
     machine,
@@ -64,9 +68,12 @@ export function chipOf(view: PublicView, resource: ResourceView, machine: string
   };
 }
 
-/** Fence devices and the booth daemon's group only distract from the service that they are there for. */
-export const isHelper = ({ resource, members }: Chip): boolean =>
-  resource.isFenceDevice || members.some((member) => member.resource.agent?.endsWith(':booth-site'));
+/** Whether a state's mark, a fence device's bolt or a guest's screen stands before its name in the overview. */
+export const hasMark = ({ state, resource }: Chip): boolean =>
+  state !== 'started' || resource.isFenceDevice || isGuestResource(resource);
+
+/** A group, or a clone of one. */
+export const isGroup = ({ resource }: Chip): boolean => resource.parts.length > 0;
 
 /** Failed resources and the selected one are the last to be left out. */
 export const isPinned = ({ state, resource, members }: Chip, selected: string | null): boolean =>

@@ -85,6 +85,22 @@ test('a refused login is still drawn in the room that its card leaves on a lapto
   expect(pieces?.parts.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['session', 'door', 'lun']));
 });
 
+test('no wire reaches the disk of a deleted LUN, and every ACL has a sign', async () => {
+  const reaching = async (script: string) => {
+    const { stores, storage } = pictureOf(await viewOf(await after(loggedIn, script))) ?? expect.unreachable();
+    const top = stores[0]?.box.top ?? expect.unreachable();
+
+    expect(new Set(storage.parts.flatMap((part) => (part.kind === 'door' ? part.label !== '' : [])))).toEqual(
+      new Set([true]),
+    );
+    return storage.lines.some(({ points }) => points.some(([, y]) => y >= top));
+  };
+
+  expect(await reaching('node1# true')).toBe(true);
+  expect(await reaching(`node4# ${GROUP}/luns delete lun0`)).toBe(false);
+  expect(await reaching(`node1# ${MOUNT}\nnode4# ${GROUP}/luns delete lun0`)).toBe(false);
+});
+
 test('writes to a deleted LUN fail at its disk, while the session stays up', async () => {
   const world = await after(loggedIn, `node1# ${MOUNT}\nnode4# ${GROUP}/luns delete lun0`);
   const view = await viewOf(world);

@@ -7,6 +7,8 @@ import { factMessages } from '../../../../src/pages/student/topology/storage/fac
 import { layOutStorage } from '../../../../src/pages/student/topology/storage/layout/layout';
 import { boxAround, type Part } from '../../../../src/pages/student/topology/storage/layout/parts';
 import { PLUG } from '../../../../src/pages/student/topology/storage/layout/plugs';
+import { openDisksOf } from '../../../../src/pages/student/topology/storage/scene/open-disks';
+import type { StackLayer } from '../../../../src/views/storage/storage-view';
 
 const LAPTOP = { width: 403, height: 570 };
 /** With a phone, the enlarged picture and a low panel. */
@@ -22,8 +24,31 @@ const overlap = (a: Box, b: Box) =>
 const overlapping = <T extends { box: Box }>(all: readonly T[]) =>
   all.filter(({ box }, at) => all.slice(at + 1).some((other) => overlap(box, other.box)));
 
+/** With the stacks open, as for a selection, of the disk that the picture chooses itself. */
 export const pictureOf = (view: PublicView, size: Size = LAPTOP) =>
-  layOutStorage(view, sceneOf(view), size, { mayScroll: true })?.layout;
+  layOutStorage(view, sceneOf(view), size, { mayScroll: true, selectedDisk: '' })?.layout;
+
+/** Nothing overlaps in the rows or leaves them, whether their stacks are closed or open. */
+function expectTidyRows(view: PublicView, size: Size): void {
+  for (const selectedDisk of [undefined, '']) {
+    const layout = layOutStorage(view, sceneOf(view), size, { mayScroll: true, selectedDisk })?.layout;
+
+    for (const { key, box, row } of layout?.units.filter((unit) => unit.row) ?? []) {
+      const pills = [...(row?.pills.values() ?? [])].map((pill) => ({
+        box: { ...pill, left: pill.left + box.left + 2, top: pill.top + box.top + 2 },
+      }));
+      const others = [...(layout?.storage.parts ?? []), ...(layout?.clients ?? [])].filter(
+        (each) => overlap(each.box, box) && !('kind' in each && each.kind === 'session'),
+      );
+      const inside = [...pills, ...others];
+
+      expect(overlapping(inside), key).toEqual([]);
+      expect(inside.filter((each) => rightOf(each.box) > rightOf(box) || bottomOf(each.box) > bottomOf(box))).toEqual(
+        [],
+      );
+    }
+  }
+}
 
 /** Every machine with storage is drawn with its devices and wires, and nothing overlaps or leaves the picture. */
 export function expectWellPlaced(view: PublicView): void {
@@ -40,8 +65,9 @@ export function expectWellPlaced(view: PublicView): void {
   }
 
   for (const size of SIZES) {
-    const { width, height, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
+    const { width, height, isRow, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
     const { parts, frames, plugs } = storage;
+    expectTidyRows(view, size);
     const machines = Object.values(view.machines).filter(
       ({ name, kind, site }) =>
         kind === 'guest' && (site || sessions.some((each) => [each.machine, each.server].includes(name))),
@@ -52,8 +78,13 @@ export function expectWellPlaced(view: PublicView): void {
     // Beside a mirror, a shared disk that nobody has mounted is left out.
     const isLeftOut = stores.some(({ kind }) => kind === 'copy') && !isSharedDiskMounted;
     const devices = layers.filter(({ machine, session }) => session && nodes.includes(machine) && !isLeftOut);
+    // A row has the devices of the open disks. In a low box, one with services has them only if it uses them.
+    const open = openDisksOf(view);
+    const isInRow = ({ machine, disks, state }: StackLayer) =>
+      (open.length === 0 || disks.some((id) => open.includes(id))) &&
+      (units.find(({ key }) => key === machine)?.row?.pills.size === 0 || (state === 'used' && open.length > 0));
     expect(parts.map(({ id }) => id)).toEqual(
-      expect.arrayContaining(devices.flatMap(({ id, session = '' }) => [id, session])),
+      expect.arrayContaining(devices.flatMap((each) => [each.session, ...(isRow || isInRow(each) ? [each.id] : [])])),
     );
 
     const onOpenDisks = parts.flatMap((part) => (part.kind === 'volume' ? part.volume.id : []));
@@ -61,7 +92,9 @@ export function expectWellPlaced(view: PublicView): void {
     for (const { holder, volume } of locks)
       if (onOpenDisks.includes(volume)) expect(padlocks).toContain(`${holder} ${volume}`);
 
-    const sockets = plugs.map(({ at: [x, y], isUpward }) => ({ box: boxAround([x, y + (isUpward ? -8 : 8)], 16) }));
+    const sockets = plugs.map(({ at: [x, y], isUpward, sideHeight }) => ({
+      box: boxAround([x, sideHeight ? y : y + (isUpward ? -8 : 8)], 16),
+    }));
     expect(overlapping(sockets)).toEqual([]);
     expect(plugs.filter(({ at: [, y], isUpward }) => !isUpward && y + PLUG > height)).toEqual([]);
 
@@ -73,7 +106,13 @@ export function expectWellPlaced(view: PublicView): void {
     }
 
     const counts = frames.filter(({ kind }) => kind === 'more');
-    expect(overlapping([...units, ...clients, ...frames.filter((frame) => !counts.includes(frame))])).toEqual([]);
+    expect(
+      overlapping([
+        ...units,
+        ...clients.filter(({ isBesideService }) => !isBesideService),
+        ...frames.filter((frame) => !counts.includes(frame)),
+      ]),
+    ).toEqual([]);
     expect(overlapping([...stores, ...counts])).toEqual([]);
     expect(overlapping(parts.filter(({ kind }) => !RIDERS.includes(kind)))).toEqual([]);
 

@@ -22,7 +22,7 @@ const piecesOf = (view: PublicView) => pictureOf(view)?.storage ?? expect.unreac
 /** The named layers of a machine, from the bottom up. */
 const stackOf = (view: PublicView, machine: string) =>
   piecesOf(view).parts.flatMap((part) =>
-    part.kind === 'layer' && part.isLabelled && part.layer.machine === machine
+    part.kind === 'layer' && !part.isStub && part.layer.machine === machine
       ? `${part.layer.name} ${part.layer.state}`
       : [],
   );
@@ -82,7 +82,17 @@ node1# dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.
     expect(look && (await new Sandbox(world).type(look)).status, look?.command).toBe(0);
 });
 
-test('a failover hands the stack and the tag over, and moves no machine', SLOW, async () => {
+test('separate disks stand side by side in a narrow panel, not on each other', SLOW, async () => {
+  const view = await viewOf((await solutionOf('iscsi')).at(-1) as World);
+
+  for (const width of [300, 360, 403]) {
+    const { parts } = pictureOf(view, { width, height: 570 })?.storage ?? expect.unreachable();
+    const tops = parts.flatMap((part) => (part.kind === 'layer' && part.layer.machine === 'node1' ? part.box.top : []));
+    expect(tops).toEqual(Array(3).fill(tops[0]));
+  }
+});
+
+test('a failover hands the stack and the tag over, and moves no machine that stands beside another', SLOW, async () => {
   const solution = await solutionOf('lvm');
   expect(stackOf(await checked(solution[7] as World), 'node1')).toEqual(['sdc present']);
 
@@ -95,7 +105,10 @@ test('a failover hands the stack and the tag over, and moves no machine', SLOW, 
   expect(owners).toEqual(['node3', 'node2']);
   expect(stackOf(later, 'node2')).toEqual(stackOf(before, 'node3'));
   expect(stackOf(later, 'node3')).toEqual(['sdc present', 'sdc1 present', 'ha_lvm_lv_sdc unusable']);
-  expect(pictureOf(later)?.units.map(({ box }) => box)).toEqual(pictureOf(before)?.units.map(({ box }) => box));
+
+  // A row is as high as what runs on it.
+  const boxesOf = (view: PublicView) => pictureOf(view, { width: 700, height: 570 })?.units.map(({ box }) => box);
+  expect(boxesOf(later)).toEqual(boxesOf(before));
 });
 
 test('writes queue on a lost path, and go on over the other', SLOW, async () => {
@@ -239,7 +252,7 @@ test('up to ten nodes and twelve disks are all drawn or counted', SLOW, async ()
     const { units, stores, storage: pieces } = pictureOf(crowded) ?? expect.unreachable();
     const counted = Number(pieces.frames.find(({ kind }) => kind === 'more')?.name ?? 0);
     expect(units).toHaveLength(count + 1);
-    expect(units.find(({ key }) => key === 'node1')?.isFolded).toBe(false);
+    expect(units.filter(({ isFolded }) => isFolded)).toEqual([]);
     expect(stores.length + counted).toBe(crowded.disks.length);
   }
 });

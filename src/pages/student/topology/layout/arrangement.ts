@@ -10,7 +10,9 @@ import { type Panel, panelOf, powerRail } from './ports';
 export interface Unit extends Equipment, Panel {
   readonly box: Box;
   /** Keeps its text clear of the stack or the disks that are drawn inside it. */
-  readonly padding?: { readonly paddingTop?: number; readonly paddingBottom?: number };
+  readonly padding?: Readonly<Partial<Record<'paddingTop' | 'paddingBottom' | 'paddingLeft', number>>>;
+  /** It is a row of the picture of storage, whose pills have their places, from its inner corner and by their keys. */
+  readonly row?: { readonly nameTop: number; readonly pills: ReadonlyMap<string, Box> };
   /** It has room only for its name, which runs downwards. */
   readonly isFolded?: boolean;
 }
@@ -28,6 +30,8 @@ export interface Rail {
 export interface PlacedClient extends Client {
   readonly box: Box;
   readonly caption: Box;
+  /** It stands beside the service that it uses, and so needs neither a line nor a name. */
+  readonly isBesideService?: boolean;
 }
 
 export interface PlacedStore extends Store {
@@ -56,6 +60,10 @@ export interface Arrangement extends Size {
 export interface Contents {
   readonly services: number;
   readonly floorHeight: number;
+  /** The least width of a machine in which the names are whole. */
+  readonly cardWidth: number;
+  /** The least height in which a machine of this width shows what runs on it. */
+  cardHeight(equipment: Equipment, width: number): number;
 }
 
 export const PADDING = 6;
@@ -75,6 +83,16 @@ export function fitRanges(ranges: readonly Range[], room: number): (range: Range
   const play = sum(ranges.map(([min, max]) => max - min));
   const share = clamp((room - least) / Math.max(1, play), 0, 1);
   return ([min, max]) => Math.floor(min + share * (max - min));
+}
+
+/** Like `fitRanges`, but where a card then lacks what it needs, the others give way. Until then, no failover moves a machine. */
+export function fitCards(cards: readonly Range[], needs: readonly number[], others: readonly Range[], room: number) {
+  const usual = fitRanges([...cards, ...others], room);
+  if (cards.every((card, at) => usual(card) >= (needs[at] ?? 0))) return { sized: usual, heights: cards.map(usual) };
+
+  const raised = cards.map(([min, max], at): Range => [Math.max(min, needs[at] ?? 0), Math.max(max, needs[at] ?? 0)]);
+  const sized = fitRanges([...raised, ...others], room);
+  return { sized, heights: raised.map(sized) };
 }
 
 export function railsOf(scene: Scene): Omit<Rail, 'across'>[] {

@@ -6,7 +6,7 @@ import {
   BASE_HEIGHT,
   beginsIsland,
   type Contents,
-  fitRanges,
+  fitCards,
   HEADING,
   LABEL_HEIGHT,
   PADDING,
@@ -55,7 +55,7 @@ function cardHeight(equipment: Equipment, scene: Scene, services: number): Range
 }
 
 /** The space above each machine. Islands move apart, which makes room for the lower one's votes. */
-function gapsOf({ sections, hasTitles, hasVotes, hasLinks, isDetailed }: Scene): Range[] {
+export function gapsOf({ sections, hasTitles, hasVotes, hasLinks, isDetailed }: Scene): Range[] {
   return sections.flatMap((section, index) =>
     section.equipment.map((_, at): Range => {
       if (at === 0) {
@@ -96,7 +96,8 @@ function placeClients({ clients, isDetailed }: Scene, span: Box): PlacedClient[]
   }));
 }
 
-export function arrangeColumn(scene: Scene, size: Size, { services, floorHeight }: Contents): Arrangement {
+export function arrangeColumn(scene: Scene, size: Size, contents: Contents): Arrangement {
+  const { services, floorHeight } = contents;
   const width = Math.min(size.width, WIDTH_MAX[scene.isDetailed ? 'details' : 'overview']);
   const rails = railsOf(scene);
   const stub = stubOf(scene);
@@ -114,11 +115,13 @@ export function arrangeColumn(scene: Scene, size: Size, { services, floorHeight 
   const cards = equipment.map((each) => cardHeight(each, scene, services));
   const stem: Range = scene.stores.length > 0 ? [10, 20] : [2, 10];
   const shelf = shelfHeight(scene);
-  const sized = fitRanges([...gaps, ...cards, stem, shelf], size.height - top - baseHeight - floorHeight - PADDING);
+  const needs = equipment.map((each) => contents.cardHeight(each, span.width));
+  const room = size.height - top - baseHeight - floorHeight - PADDING;
+  const { sized, heights } = fitCards(cards, needs, [...gaps, stem, shelf], room);
 
   let bottom = top;
   const units = equipment.map((each, at): Unit => {
-    const box = { ...span, top: bottom + sized(gaps[at] as Range), height: sized(cards[at] as Range) };
+    const box = { ...span, top: bottom + sized(gaps[at] as Range), height: heights[at] as number };
     bottom = bottomOf(box);
     return { ...each, ...panelOf(each.machine, scene, box.top, box.height), box };
   });

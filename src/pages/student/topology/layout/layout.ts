@@ -9,6 +9,7 @@ import { type Arrangement, type Contents, PILL_LINE, type Unit } from './arrange
 import { arrangeColumn } from './column';
 import { arrangeFocus } from './focus';
 import { clamp, type Size } from './geometry';
+import { cardHeightFor, cardWidthFor, essentialChips } from './pills';
 import { arrangeRow, rowWidth } from './row';
 import { arrangeSiteMap } from './site-map';
 
@@ -30,7 +31,8 @@ const SITE_MAP: Size = { width: 420, height: 400 };
 const FLOOR = { line: 24, linesMax: 3 } as const;
 
 /** One line is kept for stopped resources even while all run, so that nothing moves when one stops. */
-function contentsOf(view: PublicView, { isDetailed, hasServices, hasFenceDevices }: Scene, isRow: boolean): Contents {
+function contentsOf(view: PublicView, scene: Scene, isRow: boolean): Contents {
+  const { isDetailed, hasServices, hasFenceDevices } = scene;
   const services = Object.values(view.resources).filter(
     ({ parent, isFenceDevice }) => parent === null && (hasFenceDevices || !isFenceDevice),
   );
@@ -41,7 +43,12 @@ function contentsOf(view: PublicView, { isDetailed, hasServices, hasFenceDevices
   // A score's bar and a constraint's arrow are each as wide as two pills.
   const parts = view.mechanism.placement?.parts ?? [];
   const marks = 2 * parts.filter((part) => part === 'scores' || part === 'constraints').length;
-  return { services: Math.max(services.length + marks, pills), floorHeight: hasServices ? floorHeight : 0 };
+  return {
+    services: Math.max(services.length + marks, pills),
+    floorHeight: hasServices ? floorHeight : 0,
+    cardWidth: cardWidthFor(view, scene),
+    cardHeight: (equipment, width) => cardHeightFor(essentialChips(view, scene, equipment), equipment, width),
+  };
 }
 
 const roomIn = ({ width, height }: Size, scale: number): Size => ({
@@ -82,7 +89,7 @@ export function layOut(view: PublicView, scene: Scene, size: Size): Layout {
     return placed(arrange(room), room, scale);
   }
 
-  const [least, most] = rowWidth(scene);
+  const [least, most] = rowWidth(scene, cardWidthFor(view, scene));
   const prefersRow = scene.focus === 'orders' || scene.stores.some(({ kind }) => kind === 'copy');
   const isRow = size.width >= least && (prefersRow || (size.width >= ROW_FROM && size.width > size.height));
 

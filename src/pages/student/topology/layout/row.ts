@@ -5,6 +5,7 @@ import {
   BASE_HEIGHT,
   beginsIsland,
   type Contents,
+  fitCards,
   fitRanges,
   HEADING,
   LABEL_HEIGHT,
@@ -29,9 +30,9 @@ const DISK_WIDTH = 156;
 /** How much further apart two islands stand. */
 const DRIFT = 16;
 
-function cardWidth({ isDetailed, hasServices }: Scene): Range {
+function cardWidth({ isDetailed, hasServices }: Scene, least: number): Range {
   if (isDetailed) return [200, 290];
-  return hasServices ? [140, 190] : [120, 156];
+  return hasServices ? [Math.max(140, least), Math.max(190, least)] : [120, 156];
 }
 
 function cardHeight({ isDetailed, hasServices, hasControllers, sections }: Scene, services: number): Range {
@@ -52,21 +53,21 @@ function gapsOf({ sections }: Scene): Range[] {
 }
 
 const marginsOf = ({ hasLabels }: Scene) => 2 * MARGIN + (hasLabels ? LABEL_WIDTH : 0);
-const widthsOf = (scene: Scene) => gapsOf(scene).flatMap((gap) => [gap, cardWidth(scene)]);
+const widthsOf = (scene: Scene, least: number) => gapsOf(scene).flatMap((gap) => [gap, cardWidth(scene, least)]);
 
 /** The least width that the row needs, and the most that it can use. */
-export function rowWidth(scene: Scene): Range {
-  const total = (end: 0 | 1) => marginsOf(scene) + sum(widthsOf(scene).map((range) => range[end]));
+export function rowWidth(scene: Scene, leastCard: number): Range {
+  const total = (end: 0 | 1) => marginsOf(scene) + sum(widthsOf(scene, leastCard).map((range) => range[end]));
   return [total(0), total(1)];
 }
 
-function placeUnits(scene: Scene, width: number, top: number, height: number): Unit[] {
+function placeUnits(scene: Scene, width: number, leastCard: number, top: number, height: number): Unit[] {
   const room = width - marginsOf(scene);
-  const sized = fitRanges(widthsOf(scene), room);
+  const sized = fitRanges(widthsOf(scene, leastCard), room);
   const borders = scene.sections.flatMap((section) => section.equipment.map((_, at) => beginsIsland(section, at)));
   const drift = DRIFT / Math.max(1, borders.filter(Boolean).length);
   const gaps = gapsOf(scene).map((gap, at) => sized(gap) + (borders[at] ? drift : 0));
-  const card = sized(cardWidth(scene));
+  const card = sized(cardWidth(scene, leastCard));
   const start = marginsOf(scene) - MARGIN + (room - sum(gaps) - gaps.length * card) / 2;
 
   return equipmentIn(scene.sections).map((equipment, at) => {
@@ -110,7 +111,8 @@ function placeStores({ stores }: Scene, units: readonly Unit[], shelf: Box): Pla
   return below.length === stores.length ? below : spreadStores(stores, shelf);
 }
 
-export function arrangeRow(scene: Scene, { width, height }: Size, { services, floorHeight }: Contents): Arrangement {
+export function arrangeRow(scene: Scene, { width, height }: Size, contents: Contents): Arrangement {
+  const { services, floorHeight } = contents;
   const rails = railsOf(scene);
   const railPitch = scene.hasLabels ? LABEL_HEIGHT + 1 : 10;
   const railsHeight = rails.length > 0 ? STUB + (rails.length - 1) * railPitch + 12 : 0;
@@ -122,11 +124,16 @@ export function arrangeRow(scene: Scene, { width, height }: Size, { services, fl
   const card = cardHeight(scene, services);
   const stem = stemOf(scene, rails.length);
   const shelf = shelfHeight(scene);
-  const sized = fitRanges([sky, card, stem, shelf], height - titles - railsHeight - baseHeight - floorHeight - PADDING);
+  const needs = placeUnits(scene, width, contents.cardWidth, 0, 0).map((unit) =>
+    contents.cardHeight(unit, unit.box.width),
+  );
+  const room = height - titles - railsHeight - baseHeight - floorHeight - PADDING;
+  const { sized, heights } = fitCards([card], [Math.max(0, ...needs)], [sky, stem, shelf], room);
+  const tall = heights[0] as number;
 
   const top = sized(sky) + titles;
-  const edge = top + sized(card);
-  const units = placeUnits(scene, width, top, sized(card));
+  const edge = top + tall;
+  const units = placeUnits(scene, width, contents.cardWidth, top, tall);
   const left = units[0]?.box.left ?? 0;
   const span = { left, width: width + marginsOf(scene) - 2 * MARGIN - 2 * left };
   const shelfBox = { ...span, top: edge + railsHeight + baseHeight + sized(stem), height: sized(shelf) };

@@ -1,6 +1,6 @@
 /** The ways of the lines in a site map. Most of them run through the gap between the two sites. */
 import type { Unit } from './arrangement';
-import { type Box, bottomOf, centreOf, curve, middleOf, type Point, rightOf } from './geometry';
+import { type Box, bottomOf, centreOf, clamp, curve, middleOf, type Point, rightOf } from './geometry';
 import type { Layout } from './layout';
 
 const BOW = 44;
@@ -45,7 +45,8 @@ export function siteLinkRoute(layout: Layout, site: Box, other: Box): Point[] {
 
   const isOnLeft = isLeft(layout, site);
   const side = isOnLeft ? other.left : rightOf(other);
-  const x = isOnLeft ? Math.min(centreOf(site), side - CORNER_ROOM) : Math.max(centreOf(site), side + CORNER_ROOM);
+  const corner = isOnLeft ? Math.min(centreOf(site), side - CORNER_ROOM) : Math.max(centreOf(site), side + CORNER_ROOM);
+  const x = clamp(corner, CLEARANCE, layout.width - CLEARANCE);
   return [
     [side, middleOf(other)],
     [x, middleOf(other)],

@@ -35,6 +35,7 @@ const PROGRESS: Partial<Record<ShotPhase, number>> = {
 
 /** The agent has cut the power, and has yet to report that. */
 const HIT = 0.94;
+const BOLT_RADIUS = 13;
 
 /** Each fencing as an arrow from the node that fences to the machine that it hits. */
 export function Shots() {
@@ -104,20 +105,14 @@ export function Bolt({ route, phase, share = PROGRESS[phase] ?? 0, isMessage }: 
   const { end } = LOOKS[phase];
   const ownTone = isMessage ? 'storage' : 'service';
   const tone = end === 'cross' || phase === 'astray' ? 'bad' : ownTone;
+  const [x, y] = pointAlong(route, share);
 
   return (
     <>
       <Wire points={route} tone={tone} end={end} isDashed />
       <Wire points={partOf(route, share)} tone={tone} />
-      <g
-        className={`bolt tone-${tone}`}
-        style={{
-          translate: pointAlong(route, share)
-            .map((each) => `${each}px`)
-            .join(' '),
-        }}
-      >
-        <circle r={13} />
+      <g className={`bolt tone-${tone}`} style={{ translate: `${Math.max(BOLT_RADIUS, x)}px ${y}px` }}>
+        <circle r={BOLT_RADIUS} />
         {isMessage ? (
           <path className="envelope" d="M-7 -5h14v10h-14zl7 6l7 -6" />
         ) : (

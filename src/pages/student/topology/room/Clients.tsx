@@ -27,16 +27,23 @@ export function Clients() {
   const { layout, scene } = useDrawing();
   return layout.clients.map((client) => (
     <div key={client.key} data-side={scene.sides.get(client.targets[0] ?? '')}>
-      <svg className={classes('person', lookOf(client))} style={client.box} viewBox="0 0 34 34" aria-hidden="true">
+      <svg
+        className={classes('person', lookOf(client), client.isBesideService && 'is-beside-service')}
+        style={client.box}
+        viewBox="0 0 34 34"
+        aria-hidden="true"
+      >
         <circle cx={17} cy={9} r={7.5} />
         <path d="M4 33a13 13.5 0 0 1 26 0z" />
       </svg>
-      <Wires>
-        {client.targets.length === 0 && <ClientLine client={client} />}
-        {client.targets.map((target) => (
-          <ClientLine key={target} client={client} target={target} />
-        ))}
-      </Wires>
+      {!client.isBesideService && (
+        <Wires>
+          {client.targets.length === 0 && <ClientLine client={client} />}
+          {client.targets.map((target) => (
+            <ClientLine key={target} client={client} target={target} />
+          ))}
+        </Wires>
+      )}
       {client.probe && <Caption client={client} probe={client.probe} />}
     </div>
   ));
@@ -64,7 +71,7 @@ function ClientLine({ client, target }: { client: PlacedClient; target?: string 
   );
 }
 
-function Caption({ client: { box, caption }, probe }: { client: PlacedClient; probe: ClientView }) {
+function Caption({ client: { box, caption, isBesideService }, probe }: { client: PlacedClient; probe: ClientView }) {
   const t = useMessages(clientMessages);
   const language = useSettings((settings) => settings.language);
   const { view, scene } = useDrawing();
@@ -74,7 +81,12 @@ function Caption({ client: { box, caption }, probe }: { client: PlacedClient; pr
 
   return (
     <div
-      className={classes('client', mark !== 'check' && 'is-down', caption.left < box.left && 'is-before')}
+      className={classes(
+        'client',
+        mark !== 'check' && 'is-down',
+        caption.left < box.left && 'is-before',
+        isBesideService && 'is-beside-service',
+      )}
       style={caption}
       title={[t.about(probe.client), target, status, reason].filter(Boolean).join('\n')}
     >
@@ -87,7 +99,7 @@ function Caption({ client: { box, caption }, probe }: { client: PlacedClient; pr
         </Fitted>
       ) : (
         <>
-          <Fitted size={caption}>{name}</Fitted>
+          {isBesideService ? <p className="spoken">{name}</p> : <Fitted size={caption}>{name}</Fitted>}
           <p className="spoken">{status}</p>
           {note && <p className="spoken">{note}</p>}
         </>

@@ -1,12 +1,12 @@
 import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
-import { distinctName } from '../../../../text/distinct-name';
 import type { DiskAccess, DiskView } from '../../../../views/disk-view';
 import { useMessages } from '../../../messages';
 import { diskLabel, keysText, rivalWriters, troubleText } from '../../disks/disk-state';
 import { diskMessages } from '../../disks/messages';
 import { Control } from '../Control';
 import { classes, useDrawing } from '../drawing';
+import { diskName } from '../labels';
 import type { Unit } from '../layout/arrangement';
 import { writersOf } from '../scene/stores';
 import { DETAIL } from './detail';
@@ -54,7 +54,6 @@ export function Disk({ disk, width }: { disk: DiskView; width?: number }) {
   // Beside a disk that is in use, the idle ones are the subject of Storage.
   const isIdle = !hasTrouble && disk.keys.length === 0 && disk.users.every(({ access }) => access === 'attached');
   const isAside = isIdle && view.disks.some((each) => writersOf(each).length > 0);
-  const names = view.disks.map(({ name }) => name);
   const { selectDisk, selectPart } = actions;
   // The picture of storage has the disk's contents already, so its facts there are brief.
   const select = scene.hasStacks
@@ -74,7 +73,7 @@ export function Disk({ disk, width }: { disk: DiskView; width?: number }) {
     >
       <Cylinder />
       <span>
-        <b>{width ? distinctName(disk.name, names, width, 14) : disk.name}</b>{' '}
+        <b>{diskName(view, disk.name, width)}</b>{' '}
         {hasTrouble && (scene.isDetailed || unfenced) && (
           // Its words give way one by one, before the disk itself does.
           <strong data-detail={DETAIL.timer}>

@@ -1,7 +1,9 @@
+import type { CSSProperties } from 'react';
 import { useMessages } from '../../../messages';
 import { diskMessages } from '../../disks/messages';
 import { ConstraintTags } from '../constraints/ConstraintTags';
 import { classes, useDrawing } from '../drawing';
+import { NARROW } from '../labels';
 import type { Unit } from '../layout/arrangement';
 import { Countdown, waitOn } from '../mechanism/Countdown';
 import { PlacementTags } from '../placement/PlacementTags';
@@ -25,11 +27,15 @@ import { WitnessTags } from './WitnessTags';
 
 /** Below these heights a machine has less padding, then one line of text, and then smaller type. */
 const HEIGHT = { low: 76, slim: 62, thin: 36 } as const;
-/** Below this width a machine has room only for its name. */
-const NARROW = 120;
 
-const sizeClass = ({ box: { height } }: Unit) =>
-  classes(height < HEIGHT.low && 'is-low', height < HEIGHT.slim && 'is-slim', height < HEIGHT.thin && 'is-thin');
+const sizeClass = ({ box: { height }, row }: Unit) =>
+  row
+    ? 'is-machine-row'
+    : classes(height < HEIGHT.low && 'is-low', height < HEIGHT.slim && 'is-slim', height < HEIGHT.thin && 'is-thin');
+
+function styleOf({ box, padding, row }: Unit): CSSProperties {
+  return { ...box, ...padding, ...(row && { '--name-top': `${row.nameTop}px` }) };
+}
 
 export function Machine({ unit }: { unit: Unit }) {
   return unit.machine ? <Server unit={unit} machine={unit.machine} /> : <Enclosure unit={unit} />;
@@ -89,7 +95,7 @@ function Server({ unit, machine }: ServerProps) {
         data-power={power}
         data-kind={unit.kind}
         data-side={scene.sides.get(name)}
-        style={{ ...unit.box, ...unit.padding }}
+        style={styleOf(unit)}
       >
         <Fitted size={unit.box} unrendered={omitted} neighbours={`${wait?.kind} ${power} ${machine.fence?.state}`}>
           <Nameplate unit={unit} machine={machine} />

@@ -1,6 +1,4 @@
 import { type MouseEvent, useRef } from 'react';
-import type { PublicView } from '../../../../engine/view';
-import { distinctName } from '../../../../text/distinct-name';
 import type { MachineState, MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
@@ -8,6 +6,7 @@ import { StateMark } from '../../../shared/ui/StateMark';
 import { Control } from '../Control';
 import { useDrawing } from '../drawing';
 import { fenceText } from '../fence-text';
+import { machineLabel } from '../labels';
 import type { Unit } from '../layout/arrangement';
 import { topologyMessages } from '../messages';
 import { serviceMessages } from '../services/messages';
@@ -28,14 +27,6 @@ function addressOf({ nics }: MachineView): string {
 export function stateOf(machine: MachineView, { remote }: Unit): MachineState {
   if (!remote || remote.state === 'offline') return machine.state;
   return remote.state === 'unclean' || machine.power === 'running' ? remote.state : machine.state;
-}
-
-/** Beside stacks the cards are narrow, and a name that is cut at its end may be that of every node. */
-function briefName({ machines }: PublicView, { key, box: { width }, isFolded }: Unit): string {
-  const names = Object.keys(machines);
-  if (isFolded) return distinctName(key, names, 66, 14);
-
-  return width < 120 ? distinctName(key, names, width - 30, 14) : distinctName(key, names, width - 56, 16);
 }
 
 export interface ServerProps {
@@ -96,7 +87,7 @@ export function Nameplate({ unit, machine }: ServerProps) {
     <div className="card-head">
       <Control className="card-face" aria-label={label} title={label} onClick={select && onClick}>
         <StateMark state={isOnlyVoting && !scene.hasServices ? 'member' : state} />
-        <span className="card-name">{scene.hasStacks ? briefName(view, unit) : name}</span>
+        <span className="card-name">{machineLabel(view, scene, unit)}</span>
       </Control>
       {scene.hasServices && <RouterStates machine={name} />}
       {isDc && scene.isDetailed && (

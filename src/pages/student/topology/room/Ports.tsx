@@ -35,11 +35,18 @@ export function Ports({ unit, machine }: ServerProps) {
   return (
     <>
       {unit.ports.map((port) => (
-        <Plug key={port.nic.name} machine={machine} port={port} style={styleOf(port)} isLabelled={isLabelled} />
+        <Plug
+          key={port.nic.name}
+          machine={machine}
+          port={port}
+          style={styleOf(port)}
+          isLabelled={isLabelled}
+          isVertical={layout.isRow}
+        />
       ))}
       {unit.bmc && (
         <Control
-          className={classes('plug is-bmc', isBmcOn ? 'plug-up' : 'plug-down')}
+          className={classes('plug is-bmc', layout.isRow && 'is-vertical', isBmcOn ? 'plug-up' : 'plug-down')}
           style={styleOf(unit.bmc)}
           aria-label={bmcLabel}
           title={bmcLabel}
@@ -56,12 +63,14 @@ interface PlugProps {
   readonly port: Pick<Port, 'nic' | 'network'>;
   readonly style: CSSProperties;
   readonly isLabelled: boolean;
+  /** It is on its machine's lower or upper edge, instead of the right one. */
+  readonly isVertical: boolean;
   /** It is on its machine's upper edge. */
   readonly isUpward?: boolean;
 }
 
 /** A click pulls the cable, or plugs it in again. */
-export function Plug({ machine, port, style, isLabelled, isUpward }: PlugProps) {
+export function Plug({ machine, port, style, isLabelled, isVertical, isUpward }: PlugProps) {
   const t = useMessages(topologyMessages).topology;
   const drawing = useDrawing();
   const { nic, network } = port;
@@ -71,7 +80,11 @@ export function Plug({ machine, port, style, isLabelled, isUpward }: PlugProps) 
   const label = `${toggle ? (nic.plugged ? t.cut : t.plug)(machine.name, network) : machine.name} (${facts})`;
   return (
     <Control
-      className={classes(`plug plug-${portState(drawing.view, machine, port)}`, isUpward && 'is-upward')}
+      className={classes(
+        `plug plug-${portState(drawing.view, machine, port)}`,
+        isVertical && 'is-vertical',
+        isUpward && 'is-upward',
+      )}
       style={style}
       aria-label={label}
       title={label}

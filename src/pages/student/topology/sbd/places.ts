@@ -16,7 +16,7 @@ export function watchdogPlace({ isRow }: Layout, { box }: Unit, hasStack = false
   const size = clamp(box.height, RING.min, RING.max);
   const y = Math.max(middleOf(box), bottomOf(box) - size / 2 - 4);
   const x = hasStack ? box.left + 12 : rightOf(box) - 12;
-  return { centre: isRow ? [x, bottomOf(box) + 8] : [box.left - size / 4, y], size };
+  return { centre: isRow ? [x, bottomOf(box) + 8] : [Math.max(size / 2, box.left - size / 4), y], size };
 }
 
 /** In a column each node has a lane of its own, so that a lost wire doesn't hide behind a sound one. */

@@ -36,7 +36,7 @@ function isReachable(view: PublicView, { address, client }: ClientView, holder: 
   );
 }
 
-function clientOf(view: PublicView, probe: ClientView): Client {
+export function clientOf(view: PublicView, probe: ClientView): Client {
   const { address, holders } = probe;
   const servedBy = probe.cachedBy ?? probe.servedBy;
   const rivals = holders.filter((name) => name === servedBy || isReachable(view, probe, name));

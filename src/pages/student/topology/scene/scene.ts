@@ -57,6 +57,8 @@ export interface Scene {
   readonly hasTitles: boolean;
   /** Each machine's storage is drawn as a stack inside it. */
   readonly hasStacks?: boolean;
+  /** Every group is drawn, and room is made for the names. A figure and a trimmed scene keep to their box instead. */
+  readonly hasWholeNames: boolean;
 }
 
 export const equipmentIn = (sections: readonly Section[]): Equipment[] =>
@@ -153,7 +155,10 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
   const hasLabels = hasEveryNetwork || isAboutPower || aspects.includes('networks');
   const { needed, others } = networksOf(view);
   const taught = [...needed, ...others.filter((name) => hasEveryNetwork || name !== 'default')];
-  const siteMap = isCluster && !isDetailed && !hasLabels && stores.length === 0 ? siteMapOf(sections) : undefined;
+  const siteMap =
+    isCluster && !isDetailed && !hasLabels && stores.length === 0
+      ? siteMapOf(sections, Boolean(view.mechanism.voting?.booth))
+      : undefined;
   const networks =
     hasCables && !siteMap
       ? [...new Set([...(hasLabels ? taught : []), ...essentialNetworks(view, equipment, isCluster)])]
@@ -176,6 +181,7 @@ export function sceneOf(view: PublicView, options: SceneOptions = {}): Scene {
     hasLanes: aspects.includes('lanes'),
     hasFenceDevices: aspects.includes('fencing'),
     hasServices: isCluster && !isToldByOrders,
+    hasWholeNames: isCluster && !isDetailed && !isFigure && !isTrimmed && options.aspects === undefined,
     hasVotes:
       isDetailed ||
       (isCluster && (aspects.includes('votes') || isDeviceShown(view))) ||

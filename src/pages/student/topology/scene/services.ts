@@ -2,14 +2,15 @@ import type { PublicView } from '../../../../engine/view';
 import type { Failover } from '../../../../views/account/account-view';
 import { recentAccount } from '../../timeline/account-text';
 import { standingFailovers } from '../aftermath';
-import { type Chip, chipsOn, isHelper, isPinned, plainId } from '../chips';
+import { type Chip, chipsOn, isGroup, isPinned, plainId } from '../chips';
 import type { Scene } from './scene';
 
-/** Helpers, a site's spare copy of the service, and what a stack or a mirror's disks already show. */
+/** Helpers, a site's spare copy of the service, and what a stack or a mirror's disks already show. Never a running group. */
 function isBesideThePoint({ resources, sites, policy }: PublicView, scene: Scene, chip: Chip): boolean {
   const { isFenceDevice, lacksTicket, agent } = chip.resource;
-  if (isHelper(chip)) return !(isFenceDevice && scene.hasFenceDevices);
-  if (scene.hasStacks && policy.showsSettings && chip.resource.isStorage)
+  if (scene.hasWholeNames && isGroup(chip) && chip.machine !== null) return false;
+  if (chip.isHelper) return !(isFenceDevice && scene.hasFenceDevices);
+  if (scene.hasStacks && policy.showsSettings && chip.resource.isStorage && chip.resource.directories === undefined)
     return chip.state === 'lost' || (chip.state === 'started' && chip.runningShare === 1 && chip.managed);
   if (lacksTicket && chip.machine === null)
     return sites.some(({ tickets }) => tickets.some(({ name, isGranted }) => isGranted && name === lacksTicket));
@@ -37,7 +38,7 @@ export function shownChips(view: PublicView, scene: Scene, machine: string | nul
 
 /** What runs everywhere doesn't tell which machine serves. */
 export const isBackground = (chip: Chip): boolean =>
-  isHelper(chip) || (chip.resource.kind === 'clone' && chip.state !== 'promoted');
+  chip.isHelper || (chip.resource.kind === 'clone' && chip.state !== 'promoted');
 
 /** The moves that still show, as an empty place and an arrow. A service that also stayed behind has not moved. */
 export function movesOf(view: PublicView): Failover[] {

@@ -7,10 +7,12 @@ const OVERHEAD_MAX = 2;
 export interface SiteMap {
   readonly sites: readonly [Section, Section];
   readonly overhead: readonly Section[];
+  /** The sites' titles have the votes for a ticket. */
+  readonly hasBooth: boolean;
 }
 
 /** Undefined unless there are two clusters, and the machines are few and need neither disks nor cords. */
-export function siteMapOf(sections: readonly Section[]): SiteMap | undefined {
+export function siteMapOf(sections: readonly Section[], hasBooth: boolean): SiteMap | undefined {
   const [first, second, ...overhead] = sections;
   if (first?.kind !== 'cluster' || second?.kind !== 'cluster') return undefined;
 
@@ -20,5 +22,5 @@ export function siteMapOf(sections: readonly Section[]): SiteMap | undefined {
     overhead.flatMap(({ equipment }) => equipment).length <= OVERHEAD_MAX &&
     sections.every(({ equipment }) => equipment.every(isPlain));
 
-  return fits ? { sites: [first, second], overhead } : undefined;
+  return fits ? { sites: [first, second], overhead, hasBooth } : undefined;
 }

@@ -2,7 +2,7 @@ import { useMessages } from '../../../messages';
 import { siteName } from '../../../shared/state/cluster';
 import { classes, useDrawing } from '../drawing';
 import type { Box } from '../layout/geometry';
-import { hasTwoLines } from '../layout/site-map';
+import { hasLongName, hasTwoLines } from '../layout/site-map';
 import { topologyMessages } from '../messages';
 import { votingMessages } from './messages';
 import { Ticket, TicketVotes } from './Ticket';
@@ -29,7 +29,12 @@ export default function SiteTitle({ site, ground }: { site: string; ground: Box 
   const isLarge = layout.grounds?.has(site);
   return (
     <div
-      className={classes('site-title', isLarge && 'is-large', isLarge && hasTwoLines(ground) && 'has-two-lines')}
+      className={classes(
+        'site-title',
+        isLarge && 'is-large',
+        isLarge && hasTwoLines(ground) && 'has-two-lines',
+        isLarge && hasLongName(scene, width) && 'has-long-name',
+      )}
       data-site={siteName(site)}
       style={{ left, top, width }}
     >

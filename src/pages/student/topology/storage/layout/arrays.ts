@@ -41,7 +41,7 @@ export function placeArray(
     const own = Math.round(centreOf(card));
     const slot = slotIn(main?.box ?? box, at, units.length);
     const isNear = Math.abs(own - slot) < SNAP && (main?.box ?? box).width / units.length > 6 * SNAP;
-    return [key, isBelowAll || isNear ? own : slot];
+    return [key, !storage.isRows && (isBelowAll || isNear) ? own : slot];
   });
   const networks = (storage.hasSwitches ? storage.networks : []).map((name, at, { length }): [string, number] => [
     name,
@@ -71,7 +71,9 @@ function wayTo(array: PlacedArray, disk: PlacedDisk, connection: Connection): Pa
     ({ isOpen, acls }) => isOpen || acls.some(({ machines }) => machines.includes(machine)),
   );
   const isOffered = disk.lun !== undefined ? isAdmitted : array.targets.length === 0;
-  if (state === 'refused' || (!flow && !isOffered)) return {};
+  // A machine keeps the device of a LUN that has been deleted, but its way ends short of the disk.
+  const isUnexported = connection.isLoggedIn && disk.lun === undefined && array.targets.length > 0;
+  if (state === 'refused' || (isUnexported && flow !== 'failed') || (!flow && !isOffered)) return {};
 
   const x = arrivalAt(array, disk, connection);
   const hasKeys = disk === array.main && disk.view.keys.length > 0;
@@ -87,7 +89,7 @@ function wayTo(array: PlacedArray, disk: PlacedDisk, connection: Connection): Pa
   const isBarred = disk.view.users.some((user) => user.machine === machine && user.access === 'refused');
   const isFailing = flow === 'failed' && connection.isLoggedIn;
   if (flow === 'refused' || isFailing || (hasKeys && isBarred)) {
-    const stop: Point = [x, disk.box.top - (hasKeys ? KEY.height : 12)];
+    const stop: Point = [x, disk.box.top - (hasKeys || isUnexported ? KEY.height : 12)];
     return { lines: [{ points: route(stop[1]), tone: 'plain' }], marks: [{ kind: 'cross', at: stop }] };
   }
 

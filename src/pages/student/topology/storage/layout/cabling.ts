@@ -3,14 +3,14 @@ import type { PublicView } from '../../../../../engine/view';
 import { entryOf } from '../../../../../kernel/records';
 import { textWidth } from '../../../../../text/width';
 import type { Unit } from '../../layout/arrangement';
-import { type Box, bottomOf, centreOf, lengthOf, type Point } from '../../layout/geometry';
+import { type Box, bottomOf, centreOf, lengthOf, type Point, rightOf } from '../../layout/geometry';
 import { linkBetween } from '../../links';
 import { type Connection, isBroken, strongestFlow } from '../scene/connections';
 import type { StorageScene } from '../scene/scene';
 import { entryAt, type PlacedArray } from './arrays';
 import { asBus } from './bus';
 import { boxAround, type Frame, joined, type Line, type Pieces, type Plug, slotIn } from './parts';
-import { nodePlugs, otherPlugs, plugOn, plugsAt } from './plugs';
+import { nodePlugs, otherPlugs, plugOn, plugsAt, sidePlugs } from './plugs';
 import { CUT, elbow, elbows, flowOf, toneOf, type WireOptions, wireOf } from './routes';
 
 const SWITCH_HEIGHT = 24;
@@ -22,6 +22,8 @@ export interface Zone {
   readonly box: Box;
   readonly units: readonly Unit[];
   readonly arrays: readonly PlacedArray[];
+  /** Where the machines are rows: the x at which a wire runs down beside them. */
+  laneOf?(connection: Connection): number;
 }
 
 /** Whether an array's cable to a network carries nothing. */
@@ -58,23 +60,37 @@ function optionsFor(
   };
 }
 
-function startOf({ machine, network }: Connection, plugs: readonly Plug[], { units, box }: Zone): Point {
-  const unit = units.find(({ key }) => key === machine);
-  return plugOn(plugs, machine, network)?.at ?? [centreOf(unit?.box ?? box), box.top];
+/** A wire's way from its machine to the top of the zone. That of a row first runs to its lane. */
+export function leadOf(connection: Connection, plugs: readonly Plug[], { units, box, laneOf }: Zone) {
+  const card = units.find(({ key }) => key === connection.machine)?.box ?? box;
+  const socket = plugOn(plugs, connection.machine, connection.network)?.at;
+  const lead = (end: Point, ...before: Point[]) => ({ before, end });
+  if (!laneOf) return lead(socket ?? [centreOf(card), box.top]);
+
+  const x = laneOf(connection);
+  const start = socket ?? [rightOf(card), bottomOf(card) - 6];
+  return lead([x, box.top], start, [x, start[1]]);
 }
 
 function directWires(view: PublicView, connections: readonly Connection[], plugs: readonly Plug[], zone: Zone): Pieces {
   const { box, arrays } = zone;
+  const leads = connections.map((connection) => leadOf(connection, plugs, zone));
   const ends = connections.map((connection): [Point, Point] => {
     const array = arrays.find(({ key }) => key === connection.to);
-    return [startOf(connection, plugs, zone), [array ? entryAt(array, connection) : centreOf(box), bottomOf(box)]];
+    return [leadOf(connection, plugs, zone).end, [array ? entryAt(array, connection) : centreOf(box), bottomOf(box)]];
   });
 
-  const routes = elbows(ends, box.top + Math.min(CUT + 4, box.height / 2), bottomOf(box) - 18);
+  // Below a card, a pulled cable needs room to hang before it turns.
+  const top = box.top + (zone.laneOf ? 4 : Math.min(CUT + 4, box.height / 2));
+  const routes = elbows(ends, top, bottomOf(box) - 18);
   return joined(
     ...connections.map((connection, at) => {
       const plug = plugOn(plugs, connection.machine, connection.network);
-      return wireOf(connection, routes[at] ?? [], optionsFor(view, connection, plug, zone));
+      return wireOf(
+        connection,
+        [...(leads[at]?.before ?? []), ...(routes[at] ?? [])],
+        optionsFor(view, connection, plug, zone),
+      );
     }),
   );
 }
@@ -93,8 +109,8 @@ function switchedWires(view: PublicView, storage: StorageScene, network: string,
   const wires = own.map((connection) => {
     const isCutBeyond = arrays.some((array) => array.key === connection.to && isTrunkCut(view, array, network));
     const options = optionsFor(view, connection, plugOn(plugs, connection.machine, network), zone, isCutBeyond);
-    const route = elbow(startOf(connection, plugs, zone), lane, [x, top]);
-    return wireOf(connection, route, options);
+    const { before, end } = leadOf(connection, plugs, zone);
+    return wireOf(connection, [...before, ...elbow(end, lane, [x, top])], options);
   });
 
   const trunks = arrays.map((array): Partial<Pieces> => {
@@ -126,7 +142,7 @@ function switchedWires(view: PublicView, storage: StorageScene, network: string,
 
 export function placeCabling(view: PublicView, storage: StorageScene, zone: Zone): Pieces {
   const { networks, connections, hasSwitches } = storage;
-  const plugs = zone.units.flatMap((unit) => nodePlugs(unit, storage));
+  const plugs = zone.units.flatMap((unit) => (storage.isRows ? sidePlugs : nodePlugs)(unit, storage));
   const direct = connections.filter(({ network }) => !hasSwitches || !networks.includes(network ?? ''));
   const switched = hasSwitches ? networks.map((network) => switchedWires(view, storage, network, plugs, zone)) : [];
 
@@ -136,11 +152,8 @@ export function placeCabling(view: PublicView, storage: StorageScene, zone: Zone
       (plug) => !plug.nic.plugged && !connections.some((each) => plugOn(plugs, each.machine, each.network) === plug),
     )
     .map(
-      ({ at: [x, y] }): Line => ({
-        points: [
-          [x, y],
-          [x, y + CUT + 6],
-        ],
+      ({ at: [x, y], sideHeight }): Line => ({
+        points: [[x, y], sideHeight ? [x + CUT + 5, y] : [x, y + CUT + 6]],
         tone: 'idle',
         cutAt: 4,
       }),

@@ -5,10 +5,11 @@ import type { PlacedStore, Unit } from '../../layout/arrangement';
 import { type Box, bottomOf, centreOf, grown, middleOf, type Point, rightOf } from '../../layout/geometry';
 import { partId } from '../facts/ids';
 import type { StorageScene } from '../scene/scene';
+import { fittingFiles } from './disks';
 import { boxAround, joined, type Line, type Part, type Pieces, slotIn } from './parts';
 
 const COPY_WIDTH = 156;
-const FILE = { height: 26, widthMin: 60, widthMax: 96 } as const;
+const FILE = { height: 26, width: 84 } as const;
 const GAP = 6;
 const NOWHERE: Box = { left: 0, top: 0, width: 0, height: 0 };
 
@@ -20,8 +21,7 @@ function filesOn({ storage, machines }: PublicView, { machine, orders }: PlacedS
 
 function placeFiles({ machine, box }: PlacedStore, files: readonly string[]): Part[] {
   const inside = grown(box, -GAP, 0);
-  const names = files.slice(0, Math.floor(inside.width / FILE.widthMin));
-  const width = Math.min(FILE.widthMax, inside.width / names.length - GAP);
+  const { names, width } = fittingFiles(files, inside.width, FILE.width);
 
   return names.map((name, at) => ({
     kind: 'file',

@@ -1,12 +1,13 @@
 /** Places an array's disks, and on each open one its contents, to scale. */
 import type { PublicView } from '../../../../../engine/view';
-import { textWidth } from '../../../../../text/width';
 import type { Area, Stretch, VolumeView } from '../../../../../views/storage/storage-view';
 import type { PlacedStore, Range } from '../../layout/arrangement';
 import { type Box, bottomOf, centreOf, clamp, grown, rightOf, sum } from '../../layout/geometry';
+import { roomForName } from '../../layout/name-width';
 import { writersOf } from '../../scene/stores';
 import { partId } from '../facts/ids';
 import type { Disk } from '../scene/scene';
+import { widthFor } from './label-room';
 import { boxAround, type Frame, type Part, slotIn } from './parts';
 
 export interface PlacedDisk extends Disk {
@@ -26,7 +27,7 @@ const FOOT = 7;
 const HEADROOM = 12;
 const GROUP = { top: 12, name: 21, side: 6 } as const;
 const PARTITION = 3;
-const FILE = { height: 24, widthMax: 64 } as const;
+const FILE = { height: 24, width: 64 } as const;
 const GAP = 6;
 const WIDTH = { folded: [34, 52], blank: 96, open: [110, 300] } as const;
 const HEIGHT = { folded: 56, blank: 76 } as const;
@@ -37,6 +38,17 @@ const hasOrders = ({ orders }: PublicView, { id }: Disk): boolean =>
   orders?.copies.some((copy) => copy.id === id) === true;
 
 const hasFiles = ({ volumes }: Area) => volumes.some(({ files }) => files);
+
+/** The width in which a drum's name is whole. */
+export const namedWidth = ({ view }: Disk): number => Math.max(WIDTH.folded[0], roomForName(view.name, 700) + 8);
+
+const volumeWidth = ({ name, content }: VolumeView) => (name || content ? widthFor('volume', name || content) + 2 : 0);
+
+/** The width in which the names of an area and of its volumes are whole. */
+function areaWidth({ partition, group, volumes }: Area): number {
+  const inner = sum(volumes.map((volume) => Math.max(SLIVER, volumeWidth(volume)))) + (group ? 2 * GROUP.side : 0);
+  return 2 + Math.max(inner + (partition ? 2 * PARTITION : 0), group ? widthFor('area', group.name) : 0);
+}
 
 export function bandRanges(view: PublicView, disks: readonly Disk[]): Record<keyof DiskBands, Range> {
   const open = disks.filter(({ isOpen }) => isOpen);
@@ -57,21 +69,23 @@ export function diskHeight({ contents, orders }: DiskBands, isAnyOpen: boolean, 
   return isTight ? HEIGHT.folded : HEIGHT.blank;
 }
 
-/** Side by side. Folded disks that don't fit are counted instead. */
+/** Side by side, each wide enough for its names. Folded disks that don't fit are counted instead. */
 export function placeDisks(all: readonly Disk[], shelf: Box): { disks: PlacedDisk[]; more?: Frame } {
   const open = all.filter(({ isOpen }) => isOpen);
-  const places = Math.floor((shelf.width + GAP - open.length * (WIDTH.open[0] + GAP)) / (WIDTH.folded[0] + GAP));
   const others = all.filter(({ isOpen }) => !isOpen);
+  const leastSmall = Math.max(WIDTH.folded[0], ...others.map(namedWidth));
+  const contents = open.map((disk) => Math.max(namedWidth(disk), sum(disk.areas.map(areaWidth)) + 2 * GAP + 4));
+  const leastOpen = clamp(Math.max(0, ...contents), ...WIDTH.open);
+
+  const places = Math.floor((shelf.width + GAP - open.length * (leastOpen + GAP)) / (leastSmall + GAP));
   const folded = others.length > places ? others.slice(0, Math.max(0, places - 1)) : others;
   const disks = all.filter((disk) => disk.isOpen || folded.includes(disk));
   const small = folded.length + Number(folded.length < others.length && places > 0);
 
   const count = open.length + small;
   const room = shelf.width - GAP * (count - 1);
-  const smallWidth =
-    open.length > 0
-      ? clamp((room - open.length * 190) / Math.max(1, small), ...WIDTH.folded)
-      : Math.min(WIDTH.blank, room / count);
+  const spare = (room - open.length * Math.max(190, leastOpen)) / Math.max(1, small);
+  const smallWidth = Math.max(leastSmall, Math.min(open.length > 0 ? WIDTH.folded[1] : WIDTH.blank, spare));
   const openWidth = Math.min(WIDTH.open[1], (room - small * smallWidth) / Math.max(1, open.length));
   const used = small * smallWidth + open.length * openWidth;
   const gap = Math.min(4 * GAP, (shelf.width - used) / Math.max(1, count - 1));
@@ -110,21 +124,35 @@ export function storeOf(view: PublicView, disk: PlacedDisk, { contents, orders }
   };
 }
 
-/** The boxes of stretches within a whole, to scale. */
-function scaled(stretches: readonly Stretch[], whole: Stretch, box: Box): Box[] {
+/** The boxes of stretches within a whole, to scale. One that is too small for its name is widened, if there is room. */
+function scaled(stretches: readonly Stretch[], named: readonly number[], whole: Stretch, box: Box): Box[] {
   const sliver = Math.min(SLIVER, box.width / stretches.length);
-  const scale = (box.width - stretches.length * sliver) / Math.max(1, whole.size);
   const gap = stretches.length > 1 ? Math.min(2, sliver / 2) : 0;
 
-  return stretches.map(({ start, size }, at) => {
-    const left = Math.min(rightOf(box) - sliver, box.left + at * sliver + (start - whole.start) * scale);
-    return { ...box, left, width: Math.min(rightOf(box) - left, sliver + size * scale) - gap };
-  });
+  const place = (least: readonly number[]) => {
+    const scale = (box.width - sum(least)) / Math.max(1, whole.size);
+    return stretches.map(({ start, size }, at) => {
+      const own = least[at] ?? 0;
+      const left = Math.min(rightOf(box) - own, box.left + sum(least.slice(0, at)) + (start - whole.start) * scale);
+      return { ...box, left, width: Math.min(rightOf(box) - left, own + size * scale) - gap };
+    });
+  };
+
+  const exact = place(stretches.map(() => sliver));
+  const least = named.map((width) => Math.max(sliver, width));
+  const isCut = exact.some(({ width }, at) => width + gap < (named[at] ?? 0));
+  return isCut && sum(least) <= box.width ? place(least) : exact;
+}
+
+/** As many of the files as have room for their names, and the width of each. */
+export function fittingFiles(files: readonly string[], room: number, usualWidth: number) {
+  const least = Math.max(0, ...files.map((name) => widthFor('file', name)));
+  const names = files.slice(0, Math.floor(room / (Math.max(least, usualWidth / 1.5) + GAP)));
+  return { names, width: Math.min(Math.max(usualWidth, least), room / names.length - GAP) };
 }
 
 function placeFiles({ storage }: PublicView, volume: VolumeView, box: Box): Part[] {
-  const names = (volume.files ?? []).slice(0, Math.floor(box.width / 48));
-  const width = Math.min(FILE.widthMax, box.width / names.length - GAP);
+  const { names, width } = fittingFiles(volume.files ?? [], box.width, FILE.width);
 
   return names.map((name, at) => ({
     kind: 'file',
@@ -141,7 +169,7 @@ function placeOwner(area: Area, box: Box, wireOf: (machine: string) => number | 
   const name = owner ?? systemId;
   if (!name) return [];
 
-  const width = Math.min(box.width, textWidth(name, 14) + 28);
+  const width = Math.min(box.width, widthFor('owner', name) + 10);
   const x = clamp(wireOf(name) ?? rightOf(box), box.left + width / 2, rightOf(box) - width / 2);
   return [{ kind: 'owner', id: partId.owner(area), name, box: boxAround([x, box.top], width, 20) }];
 }
@@ -165,7 +193,7 @@ export function placeContents(
     height: contents,
   };
   const size = Math.max(disk.view.size, sum(areas.map((area) => area.size)));
-  const boxes = scaled(areas, { start: 0, size }, inside);
+  const boxes = scaled(areas, areas.map(areaWidth), { start: 0, size }, inside);
 
   return areas.flatMap((area, at): Part[] => {
     const outer = boxes[at] as Box;
@@ -175,7 +203,7 @@ export function placeContents(
       ? { ...grown(frame, -Math.min(GROUP.side, frame.width / 4), 0), top: frame.top + GROUP.top, height }
       : frame;
 
-    const places = scaled(area.volumes, area, inner);
+    const places = scaled(area.volumes, area.volumes.map(volumeWidth), area, inner);
     const volumes = area.volumes.flatMap((volume, index): Part[] => {
       const place = places[index] as Box;
       return [

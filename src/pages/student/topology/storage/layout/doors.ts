@@ -1,20 +1,19 @@
 /** An array's ACLs, as doors in its upper edge, and its targets' names. */
 import type { PublicView } from '../../../../../engine/view';
-import { textWidth } from '../../../../../text/width';
 import type { StackLayer, TargetView } from '../../../../../views/storage/storage-view';
-import { type Box, middleOf, rightOf } from '../../layout/geometry';
+import { type Box, rightOf, sum } from '../../layout/geometry';
 import { partId } from '../facts/ids';
 import type { PlacedArray } from './arrays';
+import { shortIqn, widthFor } from './label-room';
 import { boxAround, type Part } from './parts';
 import { placeRow } from './stacks';
 
-const DOOR = { height: 24, small: { width: 22, height: 11 } } as const;
-const LABELLED_FROM = 56;
+const DOOR = { height: 24, low: 19, padding: 10 } as const;
+/** What a door says where it has no room for its initiator's name. */
+const UNNAMED = 'ACL';
+const UNNAMED_WIDTH = widthFor('door', UNNAMED) + 2;
 const GAP = 4;
 const SPARES_MAX = 3;
-
-/** What tells apart the names of one organization. */
-export const shortIqn = (name: string): string => name.slice(name.lastIndexOf(':') + 1) || name;
 
 interface Acl {
   readonly id: string;
@@ -51,9 +50,14 @@ function doorsBehindSwitches(targets: readonly TargetView[], cables: readonly nu
   const target = targets.find(({ acls }) => acls.length > 0);
   if (!target) return [];
 
-  const { width, height } = DOOR.small;
-  const door = { kind: 'door', id: partId.target(target), label: '', isSpare: false } as const;
-  return cables.map((x) => ({ ...door, box: boxAround([x, top + height / 2 + 1], width, height) }));
+  const door = { kind: 'door', id: partId.target(target), label: UNNAMED, isSpare: false } as const;
+  return cables.map((x) => ({ ...door, box: boxAround([x, top + DOOR.low / 2 + 1], UNNAMED_WIDTH, DOOR.low) }));
+}
+
+/** A door has its name whole, or else says what it is. Among many nodes it has room for neither. */
+function signOf(name: string, room: number): { label: string; width: number } {
+  const label = [name, UNNAMED].find((each) => widthFor('door', each) <= room) ?? '';
+  return { label, width: Math.min(room, label === UNNAMED ? UNNAMED_WIDTH : widthFor('door', name) + DOOR.padding) };
 }
 
 /** Once a disk has contents, the doors are no longer the subject, and lose their names. */
@@ -62,16 +66,10 @@ export function placeDoors(view: PublicView, { key, box, entries, targets, main 
 
   const xs = [...entries.machines.values()];
   const room = Math.min(box.width, ...xs.slice(1).map((x, at) => x - (xs[at] ?? 0))) - GAP;
-  const isLabelled = !main && room >= LABELLED_FROM;
 
   return [...doorsFor([...entries.machines.keys()], aclsOf(targets), key)].map(([node, acl]) => {
-    const label = isLabelled ? shortIqn(acl.name) : '';
-    const width = Math.min(room, isLabelled ? textWidth(label, 14) + 18 : DOOR.small.width);
-    const door = boxAround(
-      [entries.machines.get(node) ?? 0, box.top],
-      width,
-      isLabelled ? DOOR.height : DOOR.small.height,
-    );
+    const { label, width } = signOf(main ? UNNAMED : shortIqn(acl.name), room);
+    const door = boxAround([entries.machines.get(node) ?? 0, box.top], width, main ? DOOR.low : DOOR.height);
     return { kind: 'door', id: acl.id, label, isSpare: isSpare(view, acl), box: door };
   });
 }
@@ -82,20 +80,24 @@ export function placeFooter(view: PublicView, array: PlacedArray, devices: reado
   const drawn = [...doorsFor([...entries.machines.keys()], aclsOf(targets), key).values()].map(({ id }) => id);
   const others = main ? [] : aclsOf(targets).filter(({ id }) => !drawn.includes(id));
 
-  const stackWidth = Math.min(line.width / 2, devices.length * (main ? 70 : 42));
+  const stackWidth = Math.min(line.width / 2, sum(devices.map(({ name }) => widthFor('layer', name) + 12)));
   const stack = placeRow(devices, { ...line, left: rightOf(line) - stackWidth, width: stackWidth });
 
-  const pitch = DOOR.small.width + GAP;
-  const doors = others.slice(0, Math.min(SPARES_MAX, Math.floor(line.width / 5 / pitch))).map((acl, at): Part => {
-    const x = rightOf(line) - stackWidth - (at + 0.5) * pitch;
-    const box = boxAround([x, middleOf(line)], DOOR.small.width, line.height);
-    return { kind: 'door', id: acl.id, label: '', isSpare: isSpare(view, acl), box };
+  const share = (line.width - stackWidth) / targets.length;
+  const names = (main ? [] : targets).flatMap((target, at, all): Part[] => {
+    const widths = all.map(({ name }) => Math.min(share - GAP, widthFor('target', shortIqn(name)) + 12));
+    const box = { ...line, left: line.left + sum(widths.slice(0, at)) + at * GAP, width: widths[at] ?? 0 };
+    return box.width > 0 ? [{ kind: 'target', id: partId.target(target), target, box }] : [];
   });
 
-  const share = (line.width - stackWidth - doors.length * pitch) / targets.length;
-  const names = (main ? [] : targets).map((target, at): Part => {
-    const width = Math.min(share - Math.min(GAP, share / 2), textWidth(shortIqn(target.name), 14) + 36);
-    return { kind: 'target', id: partId.target(target), target, box: { ...line, left: line.left + at * share, width } };
+  const start = Math.max(line.left, ...names.map(({ box }) => rightOf(box) + GAP));
+  const room = rightOf(line) - stackWidth - start;
+  const spares = others.slice(0, Math.min(SPARES_MAX, Math.max(0, Math.floor(room / (UNNAMED_WIDTH + GAP)))));
+  const doors = spares.map((acl, at): Part => {
+    const pitch = room / spares.length;
+    const { label, width } = signOf(shortIqn(acl.name), pitch - GAP);
+    const box = { ...line, left: start + (at + 1) * pitch - GAP - width, width };
+    return { kind: 'door', id: acl.id, label, isSpare: isSpare(view, acl), box };
   });
 
   return [...names, ...doors, ...stack];

@@ -1,11 +1,15 @@
 /** The parts of the picture of storage, each in its place. All lengths are in CSS px. */
 import type { NicView } from '../../../../../views/cluster-view';
 import type { Area, LockView, StackLayer, TargetView, VolumeView } from '../../../../../views/storage/storage-view';
+import type { Arrangement } from '../../layout/arrangement';
 import type { Box, Point } from '../../layout/geometry';
 
 /** Something that can be selected. Its id is that of its facts. */
-export type Part = { readonly id: string; readonly box: Box } & (
-  | { readonly kind: 'layer'; readonly layer: StackLayer; readonly isLabelled: boolean }
+export type Part = {
+  readonly id: string;
+  readonly box: Box;
+} /** `isStub`: the device of a folded disk, which has no name. */ & (
+  | { readonly kind: 'layer'; readonly layer: StackLayer; readonly isStub: boolean }
   | { readonly kind: 'session'; readonly route: readonly Point[] }
   | { readonly kind: 'target'; readonly target: TargetView }
   /** `isSpare`: no machine has its initiator name. */
@@ -42,6 +46,8 @@ export interface Plug {
   readonly at: Point;
   /** It is on an array's upper edge, and has its name beside it. */
   readonly isUpward: boolean;
+  /** It is on a row's right edge, of which it has this much. */
+  readonly sideHeight?: number;
 }
 
 /** A box that only holds or names other parts. */
@@ -59,6 +65,8 @@ export interface Pieces {
   readonly plugs: Plug[];
   readonly frames: Frame[];
 }
+
+export type StorageArrangement = Arrangement & { readonly storage: Pieces };
 
 export const joined = (...all: readonly Partial<Pieces>[]): Pieces => ({
   parts: all.flatMap(({ parts = [] }) => parts),

@@ -1,6 +1,6 @@
 /** The plugs on the machines' edges. */
 import type { Unit } from '../../layout/arrangement';
-import { type Box, bottomOf, type Point, rightOf } from '../../layout/geometry';
+import { type Box, bottomOf, middleOf, type Point, rightOf } from '../../layout/geometry';
 import { cabledNics } from '../../layout/ports';
 import type { StorageScene } from '../scene/scene';
 import { type Plug, slotIn } from './parts';
@@ -60,6 +60,26 @@ export function otherPlugs(
       at: [places[at] ?? box.left + CORNER, bottomOf(box)],
       isUpward: false,
     }));
+}
+
+/** A row has its plugs on its right edge, those of the storage's networks first. */
+export function sidePlugs({ machine, box }: Unit, { networks, hasAllPlugs }: StorageScene): Plug[] {
+  if (!machine) return [];
+
+  const rankOf = (network: string) => (networks.includes(network) ? networks.indexOf(network) : networks.length);
+  const nics = cabledNics(machine)
+    .filter(({ nic, network }) => hasAllPlugs || !nic.plugged || networks.includes(network))
+    .sort((a, b) => rankOf(a.network) - rankOf(b.network));
+  const sideHeight = Math.min(PLUG, box.height / nics.length);
+  const top = middleOf(box) - (sideHeight * (nics.length - 1)) / 2;
+
+  return nics.map((each, at) => ({
+    ...each,
+    machine: machine.name,
+    at: [rightOf(box), Math.round(top + at * sideHeight)],
+    isUpward: false,
+    sideHeight,
+  }));
 }
 
 export function nodePlugs(unit: Unit, storage: StorageScene): Plug[] {

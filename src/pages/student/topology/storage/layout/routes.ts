@@ -65,6 +65,8 @@ export interface WireOptions {
 function marksOn(route: readonly Point[], connection: Connection, cut: WireOptions['cut']): Mark[] {
   const length = lengthOf(route);
   const [x, y] = route[0] ?? [0, 0];
+  // Beside a pulled plug: along a card's lower edge, or down a row's right one.
+  const aside = (distance: number): Point => (route[1]?.[1] === y ? [x + 12, y + distance] : [x + distance, y + 12]);
 
   switch (flowOf(connection)) {
     case 'writes':
@@ -72,11 +74,10 @@ function marksOn(route: readonly Point[], connection: Connection, cut: WireOptio
     case 'refused':
       return [{ kind: 'refused', at: at(route, length / 2) }];
     case 'failed':
-      return [{ kind: 'cross', at: cut === 'start' ? [x + 24, y + 14] : at(route, Math.min(length / 2, 22)) }];
+      return [{ kind: 'cross', at: cut === 'start' ? aside(24) : at(route, Math.min(length / 2, 22)) }];
     case 'queued':
       // Behind a pulled plug, the writes never get onto the wire.
-      if (cut === 'start')
-        return [1, 2, 3].map((index) => ({ kind: 'queued', at: [x + 6 + index * QUEUE_PITCH, y + 10] }));
+      if (cut === 'start') return [1, 2, 3].map((index) => ({ kind: 'queued', at: aside(6 + index * QUEUE_PITCH) }));
       return queueOn(route, 16, length - (cut ? CUT : 0) > 50 ? 3 : 2);
     default:
       return [];

@@ -1,7 +1,7 @@
 /** Below the wires: the arrays side by side. */
 import type { PublicView } from '../../../../../engine/view';
 import type { StackLayer } from '../../../../../views/storage/storage-view';
-import type { Range, Unit } from '../../layout/arrangement';
+import { PADDING, type Range, type Unit } from '../../layout/arrangement';
 import { type Box, bottomOf, centreOf, grown } from '../../layout/geometry';
 import type { DiskArray, StorageScene } from '../scene/scene';
 import { isUser } from '../scene/stacks';
@@ -9,13 +9,15 @@ import { isGuarded, placeArray, placeWays } from './arrays';
 import { bandRanges, diskHeight, placeContents, placeDisks, storeOf } from './disks';
 import { placeDoors, placeFooter } from './doors';
 import { type Frame, joined } from './parts';
+import { PLUG } from './plugs';
 import { NO_PANEL } from './sky';
 
 const GAP = 8;
-const NAMEPLATE = 34;
+export const NAMEPLATE = 34;
 const FOOTER = 28;
 const PLANNED_HEIGHT = 84;
 const CLOSED_WIDTH = 120;
+const FLOOR = 28;
 
 const NONE: Range = [0, 0];
 const CLOSED_APPROACH: Range = [12, 20];
@@ -65,6 +67,26 @@ function closedShelf(view: PublicView, { equipment }: DiskArray, box: Box, drums
   return equipment ? [drum] : [{ kind: 'enclosure', name: view.disks[0]?.server ?? '', box }, drum];
 }
 
+export const floorHeightOf = ({ resources }: PublicView, { scene }: StorageScene): number =>
+  scene.hasServices && Object.keys(resources).length > 0 ? FLOOR : 0;
+
+/** An array's plugs hang below it. */
+export const lowEdgeOf = ({ hasAllPlugs, arrays }: StorageScene): number =>
+  hasAllPlugs && arrays.some(({ equipment }) => equipment?.machine) ? PLUG : PADDING;
+
+/** Below the shelf: its plugs, and the resources that run nowhere. */
+export const footOf = (view: PublicView, storage: StorageScene): number =>
+  Math.max(PADDING + floorHeightOf(view, storage), lowEdgeOf(storage));
+
+/** An array's own machine, or else a frame with the names of the nodes that serve it. */
+export function enclosureOf({ equipment, targets }: DiskArray, box: Box, isBuilt: boolean) {
+  const padding = isBuilt ? { paddingTop: box.height - NAMEPLATE, paddingBottom: 0 } : undefined;
+  const name = [...new Set(targets.map(({ server }) => server))].join(', ');
+  const units: Unit[] = equipment ? [{ ...equipment, ...NO_PANEL, box, padding }] : [];
+  const frames: Frame[] = equipment || targets.length === 0 ? [] : [{ kind: 'enclosure', name, box }];
+  return { units, frames };
+}
+
 export function placeShelf(
   view: PublicView,
   storage: StorageScene,
@@ -88,27 +110,22 @@ export function placeShelf(
     const contents = disks.flatMap((disk) =>
       placeContents(view, disk, bands, (machine) => array.entries.machines.get(machine)),
     );
-    const servers = [...new Set(each.targets.map(({ server }) => server))];
+    const { units, frames } = enclosureOf(each, box, isBuilt);
     const pieces = joined(
       { parts: placeDoors(view, array) },
       placeWays(array, storage.connections),
       { parts: contents, frames: more ? [more] : [] },
       { frames: storage.isClosed ? closedShelf(view, each, box, drums) : [] },
       { parts: placeFooter(view, array, ownDevices(view, each, isAnyOpen), footer) },
-      {
-        frames:
-          each.equipment || each.targets.length === 0 ? [] : [{ kind: 'enclosure', name: servers.join(', '), box }],
-      },
+      { frames },
     );
 
-    const padding = isBuilt ? { paddingTop: box.height - NAMEPLATE, paddingBottom: 0 } : undefined;
-    const unit = each.equipment && { ...each.equipment, ...NO_PANEL, box, padding };
-    return { array, pieces, unit, stores: disks.map((disk) => storeOf(view, disk, bands)) };
+    return { array, pieces, units, stores: disks.map((disk) => storeOf(view, disk, bands)) };
   });
 
   return {
     arrays: placed.map(({ array }) => array),
-    units: placed.flatMap(({ unit }): Unit[] => (unit ? [unit] : [])),
+    units: placed.flatMap(({ units }) => units),
     stores: placed.flatMap(({ stores }) => stores),
     pieces: joined(...placed.map(({ pieces }) => pieces)),
   };

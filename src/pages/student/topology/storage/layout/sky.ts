@@ -1,6 +1,6 @@
 /** Above the nodes: the people who use the service, and the machines that mount it. */
 import { PADDING, PERSON, type PlacedClient, type Unit } from '../../layout/arrangement';
-import { type Box, bottomOf, centreOf, grown, type Point, rightOf } from '../../layout/geometry';
+import { type Box, bottomOf, centreOf, grown, middleOf, type Point, rightOf } from '../../layout/geometry';
 import type { Consumer, StorageScene } from '../scene/scene';
 import { rowsOf } from '../scene/stacks';
 import { boxAround, type Frame, joined, type Pieces, slotIn } from './parts';
@@ -10,10 +10,19 @@ import { placeRow } from './stacks';
 export const CONSUMER = { width: 170, height: 64, row: 23 } as const;
 /** A wire to a server that nobody runs ends in the air. */
 const LOOSE_LENGTH = 50;
+const ROW_LEAD = 12;
+const ROW_LANE = 6;
 const COUNT_SIZE = 40;
 const ADDRESS_WIDTH = 112;
 
 export const NO_PANEL = { pitch: 0, ports: [], cords: [] } as const;
+
+/** A row is reached from its left. */
+function routeTo(from: Point, { box, row }: Unit): Point[] {
+  if (!row) return elbow(from, from[1] + 0.45 * (box.top - from[1]), [centreOf(box), box.top]);
+
+  return [...elbow(from, from[1] + ROW_LEAD, [ROW_LANE, middleOf(box)]), [box.left, middleOf(box)]];
+}
 
 function consumerPieces(
   { machine, equipment, layers, connections }: Consumer,
@@ -24,11 +33,9 @@ function consumerPieces(
 
   const wires = connections.map((connection, at) => {
     const from: Point = [slotIn(box, at, connections.length), bottomOf(box)];
-    const server = nodes.find(({ key }) => key === connection.to)?.box;
-    const route = server
-      ? elbow(from, from[1] + 0.45 * (server.top - from[1]), [centreOf(server), server.top])
-      : [from, [from[0], from[1] + LOOSE_LENGTH] as const];
-    return wireOf(connection, route);
+    const server = nodes.find(({ key }) => key === connection.to);
+    const length = nodes[0]?.row ? ROW_LEAD + ROW_LANE : LOOSE_LENGTH;
+    return wireOf(connection, server ? routeTo(from, server) : [from, [from[0], from[1] + length]]);
   });
 
   // An NFS mount and its wire are one thing to select.

@@ -1,8 +1,8 @@
 /** Places a machine's layers, and its locks, inside its card. */
-import { textWidth } from '../../../../../text/width';
 import type { LockView, StackLayer } from '../../../../../views/storage/storage-view';
 import { type Box, bottomOf, centreOf, middleOf, rightOf, sum } from '../../layout/geometry';
 import { partId } from '../facts/ids';
+import { widthFor } from './label-room';
 import { boxAround, type Part } from './parts';
 
 const GAP = 3;
@@ -10,16 +10,13 @@ const GAP = 3;
 const STUB = 9;
 /** All of them together leave the rest of a row to the open disks' names. */
 const STUBS_SHARE = 0.3;
-const LABELLED_FROM = 27;
-/** A device's name needs this much, including the gap. */
-const DEVICE_PITCH = 36;
-const PADLOCK = { small: 18, large: 28 } as const;
+export const PADLOCK = { small: 18, large: 28 } as const;
 
 /** A longer name gets more of the width. */
-const nameWeight = ({ name }: StackLayer): number => 40 + Math.min(60, textWidth(name, 14));
+const nameWeight = ({ name }: StackLayer): number => widthFor('layer', name);
 
-function cellOf(layer: StackLayer, box: Box): Part {
-  return { kind: 'layer', id: layer.id, layer, box, isLabelled: box.width >= LABELLED_FROM };
+function cellOf(layer: StackLayer, box: Box, isStub = false): Part {
+  return { kind: 'layer', id: layer.id, layer, box, isStub };
 }
 
 /** Side by side. */
@@ -35,7 +32,7 @@ export function placeRow(layers: readonly StackLayer[], box: Box, isStub = (_: S
     const width = isStub(layer) ? stub : unit * weightOf(layer);
     const cell = { ...box, left, width };
     left += width + gap;
-    return cellOf(layer, cell);
+    return cellOf(layer, cell, isStub(layer));
   });
 }
 
@@ -63,15 +60,6 @@ function placeAbove(layers: readonly StackLayer[], line: Box, cells: readonly Pa
     const pitch = taken - left;
     return cellOf(layer, { ...line, left, width: pitch - Math.min(GAP, pitch / 4) });
   });
-}
-
-/** Devices with nothing on them take as many rows as their names need. */
-export function wrapDevices(devices: readonly StackLayer[], width: number, rowsMax: number): StackLayer[][] {
-  const fitting = Math.max(1, Math.floor((width + GAP) / DEVICE_PITCH));
-  const count = Math.min(rowsMax, Math.ceil(devices.length / fitting));
-  const length = Math.ceil(devices.length / count);
-
-  return Array.from({ length: count }, (_, row) => devices.slice(row * length, (row + 1) * length));
 }
 
 export function placeStack(

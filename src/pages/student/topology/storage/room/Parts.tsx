@@ -11,8 +11,10 @@ import { factsOf } from '../facts/facts';
 import { factMessages } from '../facts/messages';
 import type { Part } from '../layout/parts';
 import { isUser } from '../scene/stacks';
-import { labelOf, NAMED_FROM } from './labels';
+import { labelOf } from './labels';
 
+/** A narrower partition has no room for its number. */
+const NUMBERED_FROM = 20;
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 const ENDS: Readonly<Record<string, number>> = { Home: 0, End: -1 };
 
@@ -63,14 +65,15 @@ function spokenName(label: string, part: Part, all: readonly Part[]): string {
 }
 
 function Content({ part, all }: { part: Part; all: readonly Part[] }) {
-  const name = () => <span>{labelOf(part, all)}</span>;
+  const label = labelOf(part, all);
+  const name = label && <span>{label}</span>;
 
   switch (part.kind) {
     case 'layer':
       return (
-        part.isLabelled && (
+        name && (
           <>
-            {name()}
+            {name}
             {Boolean(part.layer.files?.length) && <i className="served-files" />}
           </>
         )
@@ -84,24 +87,22 @@ function Content({ part, all }: { part: Part; all: readonly Part[] }) {
     case 'target':
       return (
         <>
-          <Glyph name="target" /> {name()}
+          <Glyph name="target" /> {name}
         </>
       );
     case 'lun':
       return part.lun;
     case 'area': {
       const { group, volumes, partition } = part.area;
-      if (group) return part.box.width >= NAMED_FROM && name();
-      return volumes.length === 0 && part.box.width >= NAMED_FROM / 2 && partition;
+      if (group) return name;
+      return volumes.length === 0 && part.box.width >= NUMBERED_FROM && partition;
     }
-    case 'volume':
-      return part.box.width >= NAMED_FROM && name();
     case 'key':
       return part.isRegistered && <Glyph name="key" />;
     case 'lock':
       return <Glyph name="lock" />;
     default:
-      return name();
+      return name;
   }
 }
 

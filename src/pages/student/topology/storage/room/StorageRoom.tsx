@@ -20,6 +20,7 @@ import { PLUG } from '../layout/plugs';
 import { Lines, Marks } from './Lines';
 import { Parts } from './Parts';
 import './storage.css';
+import './rows.css';
 
 /** Every part of the picture of storage, from the back to the front. */
 export function StorageRoom({ pieces }: { pieces: Pieces }) {
@@ -61,9 +62,11 @@ export function StorageRoom({ pieces }: { pieces: Pieces }) {
       {frames(true)}
       <Parts parts={pieces.parts} />
       <Marks marks={pieces.marks} />
-      {pieces.plugs.map(({ machine: name, at: [x, y], isUpward, ...port }) => {
+      {pieces.plugs.map(({ machine: name, at: [x, y], isUpward, sideHeight, ...port }) => {
         const machine = entryOf(view.machines, name);
-        const box = boxAround([x, y + (isUpward ? -PLUG : PLUG) / 2], PLUG);
+        const box = sideHeight
+          ? boxAround([x + PLUG / 2, y], PLUG, sideHeight)
+          : boxAround([x, y + (isUpward ? -PLUG : PLUG) / 2], PLUG);
         return (
           machine && (
             <Plug
@@ -72,6 +75,7 @@ export function StorageRoom({ pieces }: { pieces: Pieces }) {
               port={port}
               style={box}
               isLabelled={isUpward}
+              isVertical={!sideHeight}
               isUpward={isUpward}
             />
           )

@@ -2,6 +2,7 @@
 import type { PublicView } from '../../../../../engine/view';
 import type { Area, DiskContents } from '../../../../../views/storage/storage-view';
 import { isInDanger } from '../../scene/stores';
+import { isTroubled, isUser } from './stacks';
 
 /** More disks of one volume group than this don't fit side by side. */
 const OPEN_MAX = 2;
@@ -10,7 +11,7 @@ const groupsOn = ({ areas }: DiskContents): string[] => areas.flatMap(({ group }
 
 const isUnfinished = ({ volumes }: Area) => volumes.length === 0 || volumes.some(({ content }) => content === '');
 
-/** The criteria, most important first. Apart from danger and locks, no fault changes them. */
+/** The criteria, most important first. Apart from danger and stopped writes, no fault changes them. */
 function rankOf(view: PublicView, { id, areas }: DiskContents): number[] {
   const disk = view.disks.find((each) => each.id === id);
   const volumes = areas.flatMap((area) => area.volumes);
@@ -19,7 +20,7 @@ function rankOf(view: PublicView, { id, areas }: DiskContents): number[] {
   return [
     disk !== undefined && isInDanger(view, disk),
     view.orders?.copies.some((copy) => copy.id === id) === true,
-    layers.some(({ obstacle }) => obstacle === 'locks'),
+    layers.some((layer) => layer.obstacle === 'locks' || (isUser(layer) && isTroubled(layer))),
     areas.some(isUnfinished),
     volumes.some(({ files }) => files),
     Math.max(0, ...volumes.map(({ createdAt = 0 }) => createdAt)),

@@ -62,11 +62,19 @@ export interface StorageScene {
   readonly isTight?: boolean;
   /** The arrays and the wires to them are left to a table. */
   readonly isNodesOnly?: boolean;
+  /** The machines stand one above the other. */
+  readonly isRows?: boolean;
+  /** The rows' stacks are closed, and every disk shows its volumes. */
+  readonly isSummary?: boolean;
+  /** A row with services has its stack only if it uses the open disk, or is kept from it. */
+  readonly isSparse?: boolean;
+  readonly selectedResource: string | null;
 }
 
 export interface StorageOptions {
   readonly plan?: Plan;
   readonly selectedDisk?: string;
+  readonly selectedResource?: string | null;
   readonly isFigure?: boolean;
   /** Nothing is left out for lack of room, since a selected part must stay. */
   readonly keepsAll?: boolean;
@@ -271,6 +279,7 @@ export function storageSceneOf(view: PublicView, scene: Scene, options: StorageO
     })),
     hiddenConsumers: consumers.length - shown.length,
     isClosed,
+    selectedResource: options.selectedResource ?? null,
     hasAllPlugs: !options.isFigure && !isNetworkHidden(view),
     connections: connections.filter(({ machine }) => nodes.some(({ key }) => key === machine)),
     ...networksFor(view, scene, arrays, connections),

@@ -1,10 +1,15 @@
 /** Sorts a machine's layers into the rows of its stack. */
 import type { PublicView } from '../../../../../engine/view';
 import type { Area, StackLayer } from '../../../../../views/storage/storage-view';
+import type { StorageScene } from './scene';
 
 const USERS: readonly StackLayer['kind'][] = ['mount', 'guest', 'export'];
 
 export const isUser = ({ kind }: StackLayer): boolean => USERS.includes(kind);
+
+/** A volume that is inactive or another machine's is how a cluster keeps it. */
+export const isTroubled = ({ obstacle }: StackLayer): boolean =>
+  obstacle !== undefined && obstacle !== 'inactive' && obstacle !== 'foreign';
 
 /** From the bottom up. Each layer lies one row above the highest that it rests on. */
 export function rowsOf(layers: readonly StackLayer[]): StackLayer[][] {
@@ -25,7 +30,7 @@ export function rowsOf(layers: readonly StackLayer[]): StackLayer[][] {
 }
 
 /** The devices, with the mounts and guests right on top of them. */
-export function abridged(layers: readonly StackLayer[]): StackLayer[] {
+function abridged(layers: readonly StackLayer[]): StackLayer[] {
   const devices = layers.filter(({ kind }) => kind === 'device');
   const users = layers.filter(({ kind }) => kind === 'mount' || kind === 'guest');
   const devicesUnder = ({ below }: StackLayer): string[] =>
@@ -53,4 +58,35 @@ export function rowsNeeded(
   );
 
   return Math.max(devices + 1 + Number(hasExport), ...stacks.map((layers) => rowsOf(layers).length));
+}
+
+/** The layers that a node's stack has: those of the open disks, and a device for each folded one. */
+export function stackOf(
+  { storage }: PublicView,
+  { arrays, networks, connections, isAbridged }: StorageScene,
+  machine: string,
+) {
+  const open = arrays.flatMap(({ disks }) => disks.flatMap(({ id, isOpen }) => (isOpen ? id : [])));
+  const drawn = arrays.flatMap(({ disks }) => disks.map(({ id }) => id));
+  const isOpen = ({ disks }: StackLayer) =>
+    arrays.length > 0 ? disks.some((id) => open.includes(id)) : disks.length === 0;
+
+  // A path stands above the plug of its network.
+  const networkOf = ({ session }: StackLayer) => connections.find(({ id }) => id === session)?.network ?? '';
+  const placeOf = (layer: StackLayer) =>
+    networks.indexOf(networkOf(layer)) * drawn.length + drawn.indexOf(layer.disks[0] ?? '');
+
+  const own = storage.layers.filter((layer) => layer.machine === machine && layer.kind !== 'share');
+  const layers = own.filter(
+    (layer) =>
+      isOpen(layer) ||
+      layer.kind === 'directory' ||
+      (layer.session !== undefined && drawn.includes(layer.disks[0] ?? '')),
+  );
+  return {
+    layers: (isAbridged ? abridged(layers) : layers).toSorted((a, b) =>
+      a.session && b.session ? placeOf(a) - placeOf(b) : Number(!a.session) - Number(!b.session),
+    ),
+    isStub: (layer: StackLayer) => open.length > 0 && layer.kind === 'device' && !isOpen(layer),
+  };
 }
