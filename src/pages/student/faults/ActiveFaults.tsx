@@ -1,7 +1,7 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { faultTarget } from './fault-text';
+import { activeFaultText } from './fault-text';
 import { faultMessages } from './messages';
 import './faults.css';
 
@@ -9,6 +9,7 @@ import './faults.css';
 export function ActiveFaults({ title }: { title: string }) {
   const t = useMessages(faultMessages);
   const repairs = useSession((session) => session.view.repairs);
+  const links = useSession((session) => session.view.faults);
   if (repairs.length === 0) return null;
   return (
     <section className="fault-active" aria-label={title}>
@@ -21,7 +22,7 @@ export function ActiveFaults({ title }: { title: string }) {
       <ul className="fault-list">
         {repairs.map((repair) => (
           <li key={JSON.stringify(repair)}>
-            <span>{faultTarget(repair, t)}</span>
+            <span>{activeFaultText(repair, links, t)}</span>
             <button type="button" className="quiet-button" onClick={() => act.fault(repair)}>
               {t.repair}
             </button>

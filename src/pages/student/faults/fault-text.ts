@@ -1,6 +1,7 @@
 import type { FaultRequest } from '../../../engine/protocol';
 import { presetMessages } from '../../../faults/messages';
 import type { Language } from '../../../text/translated';
+import type { FaultView } from '../../../views/cluster-view';
 import { type FaultMessages, faultMessages } from './messages';
 
 /** Names the machine, link or device that a fault or repair applies to. */
@@ -29,6 +30,36 @@ export function faultTarget(fault: FaultRequest, t: FaultMessages): string {
     case 'preset':
     case 'heal':
       return t.clearAll;
+  }
+}
+
+function linkEffects({ flaps, verdict, lossPercent, delayMs }: FaultView, { active }: FaultMessages): string[] {
+  if (flaps) return [active.flaps(flaps.downMs / 1000, flaps.upMs / 1000)];
+  if (verdict === 'drop') return [active.cut];
+
+  return [...(lossPercent ? [active.loss(lossPercent)] : []), ...(delayMs > 0 ? [active.delay(delayMs)] : [])];
+}
+
+/** Describes the active fault that a repair would clear. Only `links` tell what is wrong with a link. */
+export function activeFaultText(repair: FaultRequest, links: readonly FaultView[], t: FaultMessages): string {
+  const target = faultTarget(repair, t);
+  switch (repair.kind) {
+    case 'link': {
+      const { from, to = null, network = null, oneWay } = repair;
+      const own = links.filter(
+        (each) => each.from === from && each.to === to && each.network === network && each.bothWays === !oneWay,
+      );
+      return [target, ...new Set(own.flatMap((each) => linkEffects(each, t)))].join(' · ');
+    }
+    case 'cable':
+    case 'cord':
+      return `${target} · ${t.active.unplugged}`;
+    case 'process':
+      return `${target} · ${t.active.hung}`;
+    case 'fence':
+      return `${target} · ${t.active.broken}`;
+    default:
+      return target;
   }
 }
 
