@@ -86,8 +86,16 @@ test('the headline is green only after fencing was tried, and says what is wrong
   await student.type('pcs stonith update kvm pcmk_host_map=node2:node3', 'node1');
   await expect(title).toHaveText(/^The service is up, but .*node2.* can't be fenced$/);
   await expect(head).toHaveClass(/tone-warn/);
+
+  const reason = page.getByRole('complementary', { name: 'Reason' });
+  await title.click({ position: { x: 20, y: 8 } });
+  await expect(reason).toContainText(/node2.*tried the fencing in a copy/);
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.screenshot({ path: test.info().outputPath('reason.png') });
+
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(title).toHaveText('The cluster is healthy');
+  await expect(reason).toHaveCount(0);
 });
 
 test('one key gives the room the whole window, where a cable is pulled by keyboard', async ({ page }) => {

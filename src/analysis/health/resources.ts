@@ -1,7 +1,7 @@
 import type { Cluster as Model } from '../../pacemaker/scheduler/model/cluster';
 import type { Clone, Node, Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
-import { cloneOf, currentRole, isRemote, primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import { cloneOf, currentRole, primitivesOf } from '../../pacemaker/scheduler/model/tree';
 import { childNamed } from '../../xml/walk';
 import { MANUAL_CONSTRAINT } from '../causes/catalog';
 import { shortName } from '../facts/clusters';
@@ -23,10 +23,13 @@ export function* resourceRequirements(model: Model, others: readonly Model[]): I
   // A resource may be kept disabled, unless clients or fencing miss it.
   const { services } = configurationOf(childNamed(model.cib, 'configuration') ?? model.cib);
   const spare = services.filter((each) => each.isDisabled && addressesOf(each).length === 0 && !defaultPortOf(each));
+  // A node that the constraints rule out, such as one that only votes, need not even have the software.
+  const isRuledOut = ({ top }: Resource, node: Node | null) =>
+    node !== null && !allowedNodes({ cluster: model }, top).includes(node);
   for (const { resource, node } of model.failures)
     yield [false, issue(resource.status.failed ? 'failed' : 'failure', resource, node)];
   for (const { resource, node, cause } of model.bans)
-    yield [cause === 'ticket' || cause === 'orphan', issue('barred', resource, node)];
+    yield [cause === 'ticket' || cause === 'orphan' || isRuledOut(resource, node), issue('barred', resource, node)];
   for (const primitive of model.resources.flatMap(primitivesOf)) {
     const { status, blocked, unmanaged, orphan, top } = primitive;
     if (orphan && status.activeOn.length === 0) continue;
@@ -67,13 +70,11 @@ function* cloneRequirements(
   active: Node[],
   limit?: Role,
 ): Iterable<Requirement> {
-  // clone-max counts remote nodes by default, although many clones can't run there.
-  const allowed = allowedNodes({ cluster: model }, clone);
-  const hosts = model.nodes.filter((node) => !isRemote(node) || allowed.includes(node));
+  // By default clone-max counts every node, including those that the constraints rule out by design.
+  const hosts = allowedNodes({ cluster: model }, clone);
   const isComplete = active.length >= Math.min(clone.cloneMax, hosts.length * clone.cloneNodeMax);
-  const idle = clone.cloneMax === hosts.length ? hosts.filter((node) => !active.includes(node)) : [null];
-  for (const node of idle)
-    yield [isComplete, node && !allowed.includes(node) ? issue('banned', clone, node) : issue('stopped', member, node)];
+  const idle = clone.cloneMax >= hosts.length ? hosts.filter((node) => !active.includes(node)) : [null];
+  for (const node of idle) yield [isComplete, issue('stopped', member, node)];
   if (!clone.promotable || limit !== undefined) return;
   const promoted = clone.children.filter((each) => currentRole(each) === Role.Promoted);
   yield [promoted.length >= Math.min(clone.promotedMax, active.length), issue('unpromoted', clone)];

@@ -35,6 +35,7 @@ export const ISSUE_KINDS = [
   'no-takeover',
   'fencing-off',
   'unfenceable',
+  'fence-gap',
   'fence-path',
   'fencing-failure',
   'withheld',

@@ -112,6 +112,7 @@ const HIDDEN_ISSUES: readonly Issue['kind'][] = [
   'not-replicating',
   'fencing-off',
   'unfenceable',
+  'fence-gap',
   'fence-path',
   'no-takeover',
   'initiator-shared',

@@ -12,5 +12,6 @@ export async function runFullTrials(world: World, pause?: Pause, observation = o
   if (!wasFenced || healthOf(observation, trials).issues.length > 0) return trials;
 
   const { tryPaths } = await import('../../views/stage/fencing/try-paths');
-  return { ...trials, requirements: [...trials.requirements, ...(await tryPaths(world, pause))] };
+  const { requirements, cause = trials.cause } = await tryPaths(world, pause);
+  return { ...trials, requirements: [...trials.requirements, ...requirements], cause };
 }

@@ -113,7 +113,8 @@ async function expectAgreement(world: World): Promise<string[]> {
   const { nodes, notes } = withFailedFencings(fencingDiagram(world, t, await probesOf(world)), unfenceable, t).fencing!;
   for (const { machine, paths } of nodes) {
     const sound = paths.filter(({ problem }) => problem?.tone !== 'bad');
-    if (sound.length < paths.length) expect(state).not.toBe('healthy');
+    if (sound.length < paths.length || paths.some(({ problem }) => problem?.endangersData))
+      expect(state).not.toBe('healthy');
     if (!unfenceable.includes(machine)) continue;
     expect(sound.filter(({ isTried, hops }) => isTried && !hops.at(-1)?.isIdle)).toEqual([]);
     if (sound.length === paths.length) expect(notes[0]?.text).toContain(machine);

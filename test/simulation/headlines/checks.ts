@@ -30,6 +30,33 @@ async function isNotFailing(terminal: Terminal): Promise<boolean> {
   );
 }
 
+async function isBuiltSoFar({ step, subject: [name], machines }: Statement<'storage-step'>, terminal: Terminal) {
+  const shows = (command: string, pattern: string) => printedSomewhere(terminal, command, new RegExp(pattern, 'm'));
+  const onEach = (command: string, text: string) =>
+    every(machines, async (node) => (await terminal.output(node, command)).includes(text));
+
+  switch (step) {
+    case 'none':
+      return !(await shows('iscsiadm -m session; drbdadm status', '^tcp|role:'));
+    case 'mirror':
+      return machines.length > 0
+        ? onEach('drbdadm role all', 'Primary')
+        : !(await shows('drbdadm role all', '^Primary'));
+    case 'partition':
+      return shows('lsblk -rno NAME,TYPE,FSTYPE', '^sd[b-z]\\d+ part *$');
+    case 'physical-volume':
+      return shows('pvs --noheadings -o pv_name,vg_name', '^ *\\S+ *$');
+    case 'group':
+      return shows('vgs --noheadings -o vg_name,lv_count', `${name} +0`);
+    case 'mounted':
+      return onEach('findmnt -rno SOURCE', `${name}`);
+    default:
+      return (
+        (await shows('lvs --noheadings -o lv_name', `${name}`)) && !(await shows('findmnt -rno SOURCE', `${name}`))
+      );
+  }
+}
+
 const TROUBLE = /FAILED|UNCLEAN|OFFLINE|Failed Resource|standby|maintenance|unmanaged|WITHOUT quorum/;
 
 const onlineIn = (status: string) => status.match(/Node \S+.*: online/g)?.length ?? 0;
@@ -262,6 +289,7 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
     }),
   'owns-group': async ({ subject: [group], machine }, terminal) =>
     (await terminal.output(machine, `vgs --noheadings -o systemid ${group}`)).includes(machine),
+  'storage-step': isBuiltSoFar,
   'logged-in': ({ subject }, terminal) =>
     every(subject, async (node) => (await terminal.output(node, 'iscsiadm -m session -P 1')).includes('LOGGED_IN')),
   'sessions-down': ({ subject }, terminal) =>

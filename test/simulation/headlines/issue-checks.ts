@@ -140,6 +140,11 @@ export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
   'no-takeover': refusesMove,
   'fencing-off': printed('crm_attribute -n stonith-enabled -G -q', /^(false|no|off|0)$/m),
   unfenceable: eachNode((node, terminal) => terminal.survivesFencing(node)),
+  // A disk without keys lets any node write, and so does a node whose watchdog is missing or slower than the wait for it.
+  'fence-gap': printedOnNodes(
+    'pidof sbd >/dev/null && echo sbd runs; for disk in /dev/sd[b-z]; do sg_persist -n -k $disk; done',
+    /sbd runs|NO registered/,
+  ),
   'fence-path': eachNode(hasBrokenPath),
   'fencing-failure': nodeShown(failedFencing),
   // No scene is a drill, so nothing may be withheld.

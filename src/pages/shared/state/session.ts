@@ -31,6 +31,7 @@ type Selection =
   | { readonly kind: 'resource'; readonly resource: string }
   | { readonly kind: 'quorum' }
   | { readonly kind: 'legend' }
+  | { readonly kind: 'headline' }
   | { readonly kind: 'disk'; readonly disk: string }
   | { readonly kind: 'storage'; readonly part: string; readonly disk?: string }
   | { readonly kind: 'nic'; readonly machine: string; readonly nic: string }

@@ -29,6 +29,7 @@ import './topology-panel.css';
 const QuorumPanel = lazy(() => import('../why/QuorumPanel'));
 const DiskPanel = lazy(() => import('../disks/DiskPanel'));
 const PartPanel = lazy(() => import('./storage/facts/PartPanel'));
+const ReasonPanel = lazy(() => import('./reason/ReasonPanel'));
 const WhyPanel = lazy(() => import('../why/WhyPanel'));
 const MachineDetails = lazy(() => import('./MachineDetails'));
 const MachineList = lazy(() => import('./MachineList'));
@@ -87,6 +88,9 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
     selectedDisk: selection && 'disk' in selection ? selection.disk : undefined,
   };
   const hasLegend = selection?.kind === 'legend';
+  const isWhyLocked = useLocked('why');
+  const hasReason = selection?.kind === 'headline';
+  const reason = { isShown: hasReason, toggle: () => sessionActions.select(hasReason ? null : { kind: 'headline' }) };
   const isWide = width >= WIDE_FROM;
   const hasTools = hasDetails && stage.subject === 'cluster' && !copy;
   const hasNotice = hasDetails && !cut && !selection && stage.subject === 'cluster' && !stage.reboot;
@@ -99,7 +103,12 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
       aria-label={core.landmarks.topology}
     >
       <PlaybackBar />
-      <Headline view={view} level={level} summary={stage.shown?.diagram?.summary}>
+      <Headline
+        view={view}
+        level={level}
+        summary={stage.shown?.diagram?.summary}
+        reason={isWhyLocked || copy ? undefined : reason}
+      >
         <div className="stage-tools">
           <button type="button" className="bar-button details-switch" aria-pressed={hasDetails} onClick={toggleDetails}>
             {core.topology.details}
@@ -155,7 +164,7 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
             narration={hasDetails && (isWide || !selection)}
             hasCause={isRefusalShown || isNoDeviceNoted}
             plan={plan}
-            isTrimmed={selection !== null && selection.kind !== 'storage' && !isWide}
+            isTrimmed={selection !== null && selection.kind !== 'storage' && !hasReason && !isWide}
             {...inStorage}
             selectedMachine={selection && 'machine' in selection ? selection.machine : null}
             selectedResource={selection?.kind === 'resource' ? selection.resource : null}
@@ -191,6 +200,8 @@ function Selected({ actions }: { actions: TopologyActions }) {
   switch (selection.kind) {
     case 'legend':
       return <Legend />;
+    case 'headline':
+      return isWhyLocked ? <WhyOff /> : <ReasonPanel />;
     case 'disk':
       return <DiskPanel id={selection.disk} />;
     case 'storage':

@@ -7,6 +7,7 @@ const en = {
   topology: {
     asList: 'Show as a list',
     list: 'Machines and resources',
+    showReason: 'Explain this warning',
     legend: 'Legend',
     quorate: 'quorate',
     inquorate: 'no quorum',
@@ -101,6 +102,7 @@ const ko: TopologyMessages = {
   topology: {
     asList: '목록으로 보기',
     list: '머신과 리소스',
+    showReason: '이 경고의 이유 보기',
     legend: '범례',
     quorate: '쿼럼 있음',
     inquorate: '쿼럼 없음',

@@ -9,7 +9,7 @@ import type { DiskView } from '../../disk-view';
 import { disksOf, sharedDisksOf } from '../../disks';
 import { fencesOf } from '../../fence-view';
 import type { PathHop, PathProblem } from './path-view';
-import { type Medium, optionOf, plugIn, type Route, refusal, silentFault, weakness } from './route';
+import { dangerToData, type Medium, optionOf, plugIn, type Route, refusal, silentFault, weakness } from './route';
 import { watchdogFlaw, watchdogHops } from './watchdog';
 
 const disksIn = weakMemoize(disksOf);
@@ -97,7 +97,7 @@ const reservation: Medium = {
       users.some(({ machine }) => machine === name) &&
       users.some(({ access }) => access === 'mounted' || access === 'guest');
     const exposed = disksIn(world).find((disk) => !covered.includes(disk) && isUsed(disk));
-    if (exposed) return weakness('disk', t.problems.otherDisk(exposed.name, name));
+    if (exposed) return dangerToData('disk', t.problems.otherDisk(exposed.name, name));
     return missingKey(route) ?? servedByTarget(route);
   },
   stateOf(route, { name, power }) {

@@ -36,6 +36,8 @@ export interface PathProblem {
   readonly text: string;
   /** The agent reports success all the same, so a fencing travels the whole path. */
   readonly isSilent?: boolean;
+  /** A node that counts as fenced by this path could go on writing. */
+  readonly endangersData?: boolean;
 }
 
 /** What the latest fencing of the node is doing on a path, or has done. */

@@ -51,3 +51,8 @@ export const refusal = (hop: HopKind, text: string): PathProblem => ({ tone: 'ba
 export const silentFault = (hop: HopKind, text: string): PathProblem => ({ tone: 'bad', hop, text, isSilent: true });
 
 export const weakness = (hop: HopKind, text: string): PathProblem => ({ tone: 'warn', hop, text, isSilent: true });
+
+export const dangerToData = (hop: HopKind, text: string): PathProblem => ({
+  ...weakness(hop, text),
+  endangersData: true,
+});

@@ -7,6 +7,8 @@ import type { FencedNode, FencePath } from './path-view';
 
 const isBroken = ({ problem }: FencePath) => problem?.tone === 'bad';
 
+const isUnsafe = ({ problem }: FencePath) => problem?.endangersData === true;
+
 const seemsToFence = (path: FencePath) =>
   path.isTried && !isBroken(path) && !path.hops.some(({ kind, isIdle }) => kind === 'machine' && isIdle);
 
@@ -18,7 +20,16 @@ function explainsFailure({ paths }: FencedNode): boolean {
 
 /** What the paths add to the cluster's health. */
 export const pathRequirements = ({ fencing }: Diagram): Requirement[] =>
-  fencing?.nodes.map(({ machine, paths }) => [!paths.some(isBroken), { kind: 'fence-path', node: machine }]) ?? [];
+  fencing?.nodes.flatMap(({ machine: node, paths }): Requirement[] => [
+    [!paths.some(isUnsafe), { kind: 'fence-gap', node }],
+    [!paths.some(isBroken), { kind: 'fence-path', node }],
+  ]) ?? [];
+
+/** Why the first of those requirements is missed. */
+export function pathCause({ fencing }: Diagram): string | undefined {
+  const paths = fencing?.nodes.flatMap((node) => node.paths) ?? [];
+  return (paths.find(isUnsafe) ?? paths.find(isBroken))?.problem?.text;
+}
 
 export const unfenceableIn = (issues: readonly Issue[]): string[] =>
   issues.flatMap(({ kind, node }) => (kind === 'unfenceable' && node) || []);

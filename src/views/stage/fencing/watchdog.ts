@@ -6,7 +6,7 @@ import type { Millis } from '../../../world/time';
 import type { World } from '../../../world/world';
 import type { FencingMessages } from './messages';
 import type { FencePath, PathHop, PathProblem } from './path-view';
-import { silentFault, weakness } from './route';
+import { dangerToData, silentFault } from './route';
 import type { Target } from './ways';
 
 const PROPERTY = 'stonith-watchdog-timeout';
@@ -31,9 +31,9 @@ export function watchdogFlaw(
   t: FencingMessages,
 ): PathProblem | undefined {
   const { name, sbd } = machine;
-  if (sbd && !isGuardedByWatchdog(machine)) return weakness('watchdog', t.problems.noWatchdog(name));
+  if (sbd && !isGuardedByWatchdog(machine)) return dangerToData('watchdog', t.problems.noWatchdog(name));
   if (!sbd || waitMs >= sbd.watchdogMs) return undefined;
-  return weakness('watchdog', t.problems.slowWatchdog(name, setting, waitMs / 1000, sbd.watchdogMs / 1000));
+  return dangerToData('watchdog', t.problems.slowWatchdog(name, setting, waitMs / 1000, sbd.watchdogMs / 1000));
 }
 
 /** The path of self-fencing, if the cluster counts on it, if a level names it, or if a node has sbd and nothing else. */

@@ -42,6 +42,7 @@ const TOLD_BELOW: readonly HeadlineKind[] = [
   'awaits-grace',
   'path-lost',
   'owns-group',
+  'storage-step',
 ];
 
 const OUTAGES: readonly HeadlineKind[] = [

@@ -6,6 +6,7 @@ import { storesOf } from '../scene/stores';
 import { issueStatements, URGENT } from './issues';
 import { lackOf, outages } from './outages';
 import type { IssueWording, Statement } from './statement';
+import { volumeSteps } from './storage-steps';
 import { formed, isFencingBesideThePoint } from './verdict';
 
 type Issue = Statement<'issue'>;
@@ -19,7 +20,14 @@ const ABSENCES: readonly IssueWording[] = ['offline', 'fenced'];
 const MILD: readonly IssueWording[] = [...ABSENCES, 'maintenance', 'standby', 'failure', 'banned', 'fencing-off'];
 
 /** What only a later fault would bring out. */
-const LATENT: readonly IssueWording[] = ['fencing-off', 'unfenceable', 'fence-path', 'no-takeover', 'withheld'];
+const LATENT: readonly IssueWording[] = [
+  'fencing-off',
+  'unfenceable',
+  'fence-gap',
+  'fence-path',
+  'no-takeover',
+  'withheld',
+];
 
 /** A fence device serves no client, so its failure doesn't explain an outage. */
 const isOfFenceDevices = ({ resources }: PublicView, { issue, subject }: Issue) =>
@@ -72,6 +80,7 @@ export function problems(view: PublicView): [pressing: Statement[], minor: State
   const minor = [
     ...others.filter(({ issue }) => !LATENT.includes(issue)),
     ...formed(view),
+    ...(lacks[0]?.kind === 'unconfigured' ? volumeSteps(view) : []),
     // Before there is a cluster, it is no news that it serves nothing.
     ...lacks.filter(({ tone }) => tone !== 'plain' || health.state !== 'no-cluster'),
     ...others.filter(({ issue }) => LATENT.includes(issue)),

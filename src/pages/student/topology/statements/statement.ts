@@ -12,8 +12,14 @@ import type { Names } from '../name-lists';
 /** `danger` is a threat to data, `bad` a failure that the cluster has not overcome. */
 export type Tone = 'danger' | 'bad' | 'warn' | 'good' | 'plain';
 
+export const isWarning = (tone: string): boolean => tone === 'danger' || tone === 'bad' || tone === 'warn';
+
 /** The judge's issues, with those about a lost node told apart by how its fencing stands. */
 export type IssueWording = Issue['kind'] | 'fenced' | 'refencing' | 'fencing-pending' | 'dropped-out';
+
+/** How far a lab about storage has built it. */
+export type StorageStep =
+  'none' | 'mirror' | 'partition' | 'physical-volume' | 'group' | 'volume' | 'file-system' | 'mounted';
 
 type None = unknown;
 
@@ -99,6 +105,8 @@ interface HeadlineFacts {
   'sessions-down': None;
   /** The target's machine. */
   exports: { luns: number };
+  /** The disk, volume group or volume that has come this far. `machines` have it mounted, or are DRBD's primaries. */
+  'storage-step': { step: StorageStep; machines: Names };
 
   /** The machines that serve now. */
   'took-over': { fenced: Names; waitedMs: Millis };

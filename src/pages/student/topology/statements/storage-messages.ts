@@ -1,5 +1,8 @@
 import type { Catalog } from '../../../../text/translated';
 import { and, are, list, type Names } from '../name-lists';
+import type { StorageStep } from './statement';
+
+type Steps = Record<StorageStep, (name: string, machines: Names) => string>;
 
 const en = {
   locksHeld: (waiting: Names, holders: Names) =>
@@ -21,6 +24,16 @@ const en = {
   sessionsDown: (machines: Names) => `An iSCSI session is down on ${and(machines)}`,
   exports: (server: string, luns: number) =>
     luns === 0 ? `${server} has a target without LUNs` : `${server} exports ${luns === 1 ? '1 LUN' : `${luns} LUNs`}`,
+  step: {
+    none: () => 'No disk is shared or mirrored yet',
+    mirror: (_, primaries) => (primaries.length > 0 ? `DRBD is Primary on ${and(primaries)}` : 'DRBD has no Primary'),
+    partition: (disk) => `${disk} has an empty partition`,
+    'physical-volume': (disk) => `${disk} has a physical volume, but no volume group`,
+    group: (group) => `The volume group ${group} has no volume yet`,
+    volume: (volume) => `The volume ${volume} has no file system yet`,
+    'file-system': (volume) => `${volume} has a file system, and is not mounted`,
+    mounted: (volume, machines) => `${volume} is mounted on ${and(machines)}, but not by the cluster`,
+  } satisfies Steps as Steps,
 };
 
 export type StorageMessages = typeof en;
@@ -41,6 +54,17 @@ const ko: StorageMessages = {
   sessionsDown: (machines) => `${list(machines)}의 iSCSI 세션이 끊겼습니다`,
   exports: (server, luns) =>
     luns === 0 ? `${server}의 타깃에 LUN이 없습니다` : `${server}에서 LUN ${luns}개를 내보냅니다`,
+  step: {
+    none: () => '아직 공유하거나 복제하는 디스크가 없습니다',
+    mirror: (_, primaries) =>
+      primaries.length > 0 ? `${list(primaries)}에서 DRBD가 Primary입니다` : 'DRBD에 Primary가 없습니다',
+    partition: (disk) => `${disk}에 빈 파티션이 있습니다`,
+    'physical-volume': (disk) => `${disk}에 물리 볼륨은 있지만 볼륨 그룹이 없습니다`,
+    group: (group) => `${group} 볼륨 그룹에 아직 볼륨이 없습니다`,
+    volume: (volume) => `${volume} 볼륨에 아직 파일 시스템이 없습니다`,
+    'file-system': (volume) => `${volume} 볼륨에 파일 시스템이 있고, 마운트되지는 않았습니다`,
+    mounted: (volume, machines) => `${list(machines)}에서 ${volume} 볼륨을 클러스터와 별개로 마운트했습니다`,
+  },
 };
 
 export const storageMessages: Catalog<StorageMessages> = { en, ko };

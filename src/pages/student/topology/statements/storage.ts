@@ -3,6 +3,7 @@ import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import type { Obstacle, SessionView } from '../../../../views/storage/storage-view';
 import type { Headline, Statement } from './statement';
+import { firstStorageSteps } from './storage-steps';
 
 const unique = (names: readonly string[]) => [...new Set(names)];
 
@@ -122,5 +123,5 @@ export function storageProgress(view: PublicView, verdict: Headline): Statement[
 
   const server = targets.find((target) => isRunning(view, target.server))?.server;
   const luns = targets.reduce((total, target) => total + (target.server === server ? target.lunCount : 0), 0);
-  return server ? [{ kind: 'exports', tone: 'plain', subject: [server], luns }] : [];
+  return server ? [{ kind: 'exports', tone: 'plain', subject: [server], luns }] : firstStorageSteps(view);
 }

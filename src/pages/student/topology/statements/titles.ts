@@ -85,6 +85,7 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   'logged-in': ({ subject }, { storage }) => storage.loggedIn(subject),
   'sessions-down': ({ subject }, { storage }) => storage.sessionsDown(subject),
   exports: ({ subject: [server = ''], luns }, { storage }) => storage.exports(server, luns),
+  'storage-step': ({ step, subject: [name = ''], machines }, { storage }) => storage.step[step](name, machines),
 
   'took-over'({ subject, fenced, waitedMs }, { t, language }) {
     const time = durationText(waitedMs, language);

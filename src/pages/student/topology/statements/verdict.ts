@@ -5,6 +5,7 @@ import { entryOf } from '../../../../kernel/records';
 import { scoreOf } from '../../../../lab/grading/score';
 import type { ResourceView } from '../../../../views/cluster-view';
 import { FIRST_LAB } from '../../first-lab';
+import { isInDanger } from '../scene/stores';
 import type { Headline, Statement } from './statement';
 
 /** Whether clients are known to be served. What is disabled isn't tried, and may be what they came for. */
@@ -55,6 +56,12 @@ const isStarted = ({ places, instances }: ResourceView) =>
   places.every(({ state }) => state === 'started' || state === 'promoted' || state === 'unpromoted') &&
   places.reduce((sum, place) => sum + place.instances, 0) >= instances;
 
+/** Harm or risk that *Details* shows, although the judge finds the services in order. */
+const isDataInDoubt = (view: PublicView): boolean =>
+  view.disks.some((disk) => isInDanger(view, disk)) ||
+  Boolean(view.orders?.costs.atRisk) ||
+  view.roles.copies.some(({ stranded }) => stranded);
+
 export function verdict(view: PublicView): Headline {
   const { health, clients, resources, playback, past } = view;
   const [client] = clients;
@@ -82,7 +89,7 @@ export function verdict(view: PublicView): Headline {
     const tone = view.orders?.costs.lost ? 'plain' : 'good';
     if (answer && isFirstService(view)) return { kind: 'serves', tone, ...answer };
     if (isUnfencedByDesign(view)) return { kind: 'serving', tone, subject: [] };
-    if (health.state === 'healthy') return { kind: 'healthy', tone, subject: [] };
+    if (health.state === 'healthy' && !isDataInDoubt(view)) return { kind: 'healthy', tone, subject: [] };
 
     return { kind: 'answers', ...plain, isFinal: health.state === 'unknown' };
   }

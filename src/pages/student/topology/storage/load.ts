@@ -3,6 +3,7 @@ import type { PublicView } from '../../../../engine/view';
 import { aspectsOf } from '../scene/aspects';
 import type { SceneOptions } from '../scene/scene';
 import { isInDanger } from '../scene/stores';
+import { isStorageLab } from '../statements/storage-steps';
 
 /** A drill's storage is drawn closed. The ordinary picture shows danger to data, which is never left out. */
 function hasClosedStorage(view: PublicView): boolean {
@@ -30,7 +31,7 @@ export function isAboutStorage(view: PublicView, options: SceneOptions): boolean
   if (aspects) return aspects.includes('storage');
   if (!view.policy.showsSettings) return hasClosedStorage(view);
 
-  return view.labs.some((lab) => lab.id === view.labId && lab.subject === 'storage') || hasSharedData(view);
+  return isStorageLab(view) || hasSharedData(view);
 }
 
 let code: Promise<typeof import('./picture')> | undefined;

@@ -7,6 +7,7 @@ import { type Client, clientOf } from '../../scene/clients';
 import type { Equipment } from '../../scene/equipment';
 import { shownChips } from '../../scene/services';
 import { isInDanger } from '../../scene/stores';
+import { isStorageLab } from '../../statements/storage-steps';
 import type { StorageScene } from './scene';
 import { isTroubled, isUser, stackOf } from './stacks';
 
@@ -27,10 +28,10 @@ const WORDLESS_STATES = ['member', 'off', 'paused', 'crashed'];
 
 /** Whether the lab or a fault is about the storage, or no service uses it yet. Otherwise the stacks stay closed. */
 export function isStorageConcerned(view: PublicView, { connections, hasSwitches }: StorageScene): boolean {
-  const { storage, disks, resources, labs, labId, orders } = view;
+  const { storage, disks, resources, orders } = view;
 
   return (
-    labs.some(({ id, subject }) => id === labId && subject === 'storage') ||
+    isStorageLab(view) ||
     !Object.values(resources).some(({ directories }) => directories) ||
     hasSwitches ||
     Boolean(orders?.copies.length) ||
