@@ -20,3 +20,10 @@ test('the student edition plays each line of before.sh once, and has the revisio
   expect(studentEdition(full)['before.sh']).toBe(script);
   expect(labRevision(studentEdition(full))).toBe(labRevision(full));
 });
+
+test('copies of the solution are left out too', () => {
+  const copies = ['solution.sh.bak', 'solution copy.sh', 'Solution.sh', '.solution.sh.swp'];
+  const full = { ...lab, ...Object.fromEntries(copies.map((path) => [path, lab['solution.sh']])) };
+
+  expect(Object.keys(studentEdition(full)).sort()).toEqual(['en.md', 'lab.yaml']);
+});

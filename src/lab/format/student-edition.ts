@@ -5,7 +5,8 @@ import { Source } from './reading/source';
 import type { LabFile } from './schema';
 import { withTasksHidden } from './tasks';
 
-const GIVES_AWAY = /^(solution[a-z0-9-]*\.sh|(right|wrong)\/.*)$/;
+/** Also the copies that editors and authors leave, such as `solution.sh.bak`. */
+const GIVES_AWAY = /^(\.?solution[^/]*\.sh[^/]*|(right|wrong)\/.*)$/i;
 
 /**
  * A copy of a lab to hand out: without solutions, near misses, symptoms, locked hints and the author's comments. It has the
