@@ -28,19 +28,25 @@ async function open(release: string, file: string) {
 test.each([
   ['1.2.0', 'torn-disk.storage.json.br'],
   ['1.3.0', 'continued.storage.json.br'],
-])('%s %s: the student is told with the first goal that the replay misses', SLOW, async (release, file) => {
-  const { visit, engine, stage, finding } = await open(release, file);
-  // No goal is met yet, so the replay earns all that the work shows.
-  await expect.poll(finding, PATIENT).toBe('verified');
+])(
+  '%s %s: the student is told on opening, and again with the first goal that the replay misses',
+  SLOW,
+  async (release, file) => {
+    const { visit, engine, stage, finding } = await open(release, file);
+    // No goal is met yet, so the replay earns all that the work shows.
+    await expect.poll(finding, PATIENT).toBe('other-start');
+    expect(engine.recheck.notice).toBe('other-start');
+    engine.recheck.markRead();
 
-  await visit.type('node1', 'xfs_repair -L /dev/sdb');
-  await visit.type('node1', 'mount /dev/sdb /mnt; mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt');
-  await visit.expectVerdicts({ found: 'met' });
-  await expect.poll(() => engine.recheck.notice, PATIENT).toBe('unverified');
+    await visit.type('node1', 'xfs_repair -L /dev/sdb');
+    await visit.type('node1', 'mount /dev/sdb /mnt; mv /mnt/lost+found/131 /mnt/1002.txt; umount /mnt');
+    await visit.expectVerdicts({ found: 'met' });
+    await expect.poll(() => engine.recheck.notice, PATIENT).toBe('unverified');
 
-  expect((await handIn(engine, stage(), 'Student', true)).refused?.reason).toBe('unverified');
-  expect(visit.failures).toEqual([]);
-});
+    expect((await handIn(engine, stage(), 'Student', true)).refused?.reason).toBe('unverified');
+    expect(visit.failures).toEqual([]);
+  },
+);
 
 test('1.4.0: a tested shop is verified, and keeps its tiles', SLOW, async () => {
   const { engine, finding, orders } = await open('1.4.0', 'learner.storage.json.br');

@@ -1,12 +1,16 @@
+import { withoutLabels } from '../../drills/released/without-labels';
+import type { LabFiles } from '../../lab/format/files';
+import { hasSameStart } from '../../lab/format/revision';
 import { improves } from '../../lab/grading/grade';
 import { scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import { orRefused } from '../class/refusal';
 import { watchdog } from '../class/reproduce-run';
-import { compacted, runOf } from '../class/run';
+import { compacted, type Run, runOf } from '../class/run';
 import { type ReplayedResult, verify } from '../class/verify';
 import { resultsOf } from '../class/work-results';
 import type { ExamResult } from '../ports';
+import { courseLabFiles } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
 import { onStart, ownStartOf } from '../revisions/own-start';
 import type { Finding, RecheckOrder } from './order';
@@ -26,10 +30,19 @@ export async function checkWork(order: RecheckOrder, stage: Stage, newLimit = wa
       const replayed = await orRefused(() =>
         verify({ ...result, run: form }, onStart(files, start), stage, { watchdog: newLimit() }),
       );
-      if (!('refused' in replayed)) return checkTest(order, replayed);
+      if (!('refused' in replayed)) {
+        const finding = await checkTest(order, replayed);
+        return finding === 'verified' && (await hasOtherStart(stage, run, start)) ? 'other-start' : finding;
+      }
       if (replayed.refused.reason === 'time') return 'unknown';
     }
   return 'unverified';
+}
+
+/** Labels alone don't count, since a text that was written for them also works without. */
+async function hasOtherStart(stage: Stage, { start: { lab } }: Run, start?: LabFiles): Promise<boolean> {
+  const current = start && (await courseLabFiles(stage, lab ?? ''));
+  return Boolean(start && current && !hasSameStart(withoutLabels(start), withoutLabels(current)));
 }
 
 async function checkTest({ world, test }: RecheckOrder, replayed: ReplayedResult): Promise<Finding> {

@@ -14,8 +14,11 @@ export interface RecheckOrder {
   readonly versions: readonly { readonly summary: LabSummary; readonly files: LabFiles }[];
 }
 
-/** `unverified`: the replay earns less than the work shows. `fails-test`: the cluster itself no longer earns its test's points. */
-export type Shortfall = 'unverified' | 'fails-test';
+/**
+ * `unverified`: the replay earns less than the work shows. `fails-test`: the cluster itself no longer earns its test's points.
+ * `other-start`: the work is verified so far, but the lab's text is now written for other machines.
+ */
+export type Shortfall = 'unverified' | 'fails-test' | 'other-start';
 
 /** `unknown`: the replay ran out of time. */
 export type Finding = Shortfall | 'verified' | 'unknown';

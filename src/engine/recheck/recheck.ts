@@ -7,7 +7,7 @@ import { type Branch, isUntouched } from '../replay/input-log';
 import type { Rechecker, RecheckOrder, RecheckRecord, Shortfall } from './order';
 
 const shortfallOf = (record: RecheckRecord | undefined): Shortfall | null =>
-  record?.finding === 'unverified' || record?.finding === 'fails-test' ? record.finding : null;
+  !record || record.finding === 'verified' || record.finding === 'unknown' ? null : record.finding;
 
 /** Decides when the open lab's stored work is replayed, and keeps the finding in the lab's mark. */
 export class Recheck {
@@ -47,7 +47,8 @@ export class Recheck {
     const met = verdicts.flatMap(({ goal, verdict }) => (verdict === 'met' ? goal : []));
     const goals = [...new Set([...(record?.goals ?? []), ...met])];
     // A replay that has gone astray shows it only once a goal depends on the difference.
-    const isDue = !record || (record.finding === 'verified' && goals.length > record.goals.length);
+    const isVerified = record?.finding === 'verified' || record?.finding === 'other-start';
+    const isDue = !record || (isVerified && goals.length > record.goals.length);
     if (isDue) void this.#check(this.#rechecker, { attempt, goals }, !record);
   }
 
@@ -95,7 +96,8 @@ export class Recheck {
     try {
       const order = await this.#orderFor(lab, withTest);
       const finding = isWanted() && (await rechecker(order, controller.signal));
-      if (finding && isWanted()) engine.persistence.progress.amend(lab, { recheck: { ...subject, finding } });
+      const isRead = this.#record?.finding === finding ? this.#record.isRead : undefined;
+      if (finding && isWanted()) engine.persistence.progress.amend(lab, { recheck: { ...subject, finding, isRead } });
     } catch {
       // The student didn't ask for this check. *Hand in* makes the same replay, and reports its errors.
       if (isWanted()) this.#broken.add(attempt);

@@ -16,7 +16,7 @@ export function RecheckNotice() {
   if (!shortfall) return null;
 
   // A failed test is repaired in the cluster, so starting over wouldn't help.
-  const startOver = shortfall === 'unverified' && (
+  const startOver = shortfall !== 'fails-test' && (
     <button type="button" className="button" onClick={confirmReset}>
       {undo.reset}
     </button>

@@ -23,6 +23,8 @@ const en = {
       'You began this lab in an earlier release of Quorate. Your commands now have a different outcome, so this work can’t be verified. Your machines and best score are kept. You can still hand it in, and your instructor can accept the points that it claims. For verified points, start over.',
     'fails-test':
       'You tested this cluster in an earlier release of Quorate, and it earns less in today’s test. Your machines and best score are kept. Before you hand it in, press Test my cluster to see what fails.',
+    'other-start':
+      'This lab has changed since you began it. Your machines are kept, but its text and hints may not fit them, and your result may not be verified. To follow the text, start over. Your best score stays.',
   } satisfies Record<Shortfall, string>,
 };
 
@@ -46,6 +48,8 @@ const ko: typeof en = {
       '이전 버전의 Quorate에서 시작한 실습입니다. 입력했던 명령이 지금은 다른 결과를 내므로 이 작업은 검증할 수 없습니다. 머신과 최고 기록은 그대로 남아 있습니다. 이대로 제출해도 강사가 제출물에 기록된 점수를 인정할 수 있습니다. 검증된 점수가 필요하면 처음부터 다시 시작하십시오.',
     'fails-test':
       '이전 버전의 Quorate에서 테스트한 클러스터이며, 현재 버전의 테스트에서는 점수가 더 낮습니다. 머신과 최고 기록은 그대로 남아 있습니다. 제출하기 전에 ‘내 클러스터 테스트’를 눌러 무엇이 실패하는지 확인하십시오.',
+    'other-start':
+      '시작한 뒤에 실습이 바뀌었습니다. 머신은 그대로 남아 있지만 설명과 힌트가 맞지 않을 수 있고, 결과가 검증되지 않을 수 있습니다. 설명대로 진행하려면 처음부터 다시 시작하십시오. 최고 기록은 유지됩니다.',
   },
 };
 
