@@ -30,6 +30,7 @@ export async function expectGrades(lab: string | LabFiles, papers: readonly Pape
 
     if (isLeftOpen(specimen)) {
       expect(row, `${file} ${stderr}`).toMatchObject({ name, standing: 'unverified', points: null });
+      expect(row?.notes, 'It says what fails').toMatch(/Not met now: |fails the lab’s test/);
       const offered = row?.notes.match(/[\d.]+ \/ [\d.]+/g) ?? [];
       if (points)
         expect(

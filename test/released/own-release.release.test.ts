@@ -48,7 +48,7 @@ describe('a result that meets its goals and fails the test', SLOW, () => {
   test('is left open if an earlier release made it, which may have passed it', async () => {
     expect(await notesFor(result, await labCatalogue().files('two-node'), localGrader())).toBe(
       'Made with release 1.4.0, not verified: it fails the lab’s test in this release, and may have passed in its own. ' +
-        'The replay gives 5 / 7. It doesn’t record its test. With a passed test, it earned 7 / 7. ' +
+        'The replay gives 5 / 7. It doesn’t record its test. If it passed that, it earned 7 / 7. ' +
         'To get its grade, open it in Quorate 1.4.0.',
     );
   });

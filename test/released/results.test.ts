@@ -112,7 +112,7 @@ describe('a result that does not reproduce', () => {
     };
     const result = resultOf('programs');
     expect(await orRefused(() => checkResult(result, DRILL, stageWith(withoutNode2)))).toEqual({
-      refused: { reason: 'unverified', about: '0.1.0' },
+      refused: { reason: 'unverified', about: '0.1.0', missed: 'password' },
     });
     expect(typedSteps(result.run as Run).slice(1, 4)).toMatchObject([
       { machine: 'node1', text: 'i한글 note⎋:wq' },
@@ -139,7 +139,7 @@ describe('a result that does not reproduce', () => {
   test('is said to be for another revision if the instructor changed a goal', async () => {
     const changed = { ...DRILL, 'lab.yaml': DRILL['lab.yaml']!.replace('/root/note', '/root/other') };
     expect(await orRefused(() => checkResult(resultOf('programs'), changed, stageWith(simulations)))).toEqual({
-      refused: { reason: 'unverified', about: '0.1.0', isOtherRevision: true },
+      refused: { reason: 'unverified', about: '0.1.0', isOtherRevision: true, missed: 'editor' },
     });
   });
 

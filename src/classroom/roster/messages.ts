@@ -57,7 +57,7 @@ const en = {
     replayed: (points: number, of: number) => `The replay gives ${points} / ${of}.`,
     claimed: (points: number, of: number) => `It claims ${points} / ${of}.`,
     withTest: (points: number, of: number) =>
-      `It doesn’t record its test. With a passed test, it earned ${points} / ${of}.`,
+      `It doesn’t record its test. If it passed that, it earned ${points} / ${of}.`,
   },
   gradeWith: (release: string) => `To get its grade, open it in Quorate ${release}.`,
   testWith: (release: string) => `To see whether it passes the test of its own release, open it in Quorate ${release}.`,

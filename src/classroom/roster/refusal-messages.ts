@@ -59,6 +59,11 @@ const unverified: Catalog<Record<NonNullable<Refusal['doubt']> | 'goals', (relea
   },
 };
 
+const missedGoals: Catalog<(goals: string) => string> = {
+  en: (goals) => `Not met now: ${goals}.`,
+  ko: (goals) => `지금은 미달성인 목표: ${goals}.`,
+};
+
 const otherRevision: Translated = {
   en: 'It was also made for another version of this lab. If you changed the goals, choose Regrade.',
   ko: '실습도 다른 버전입니다. 목표를 수정했다면 다시 채점하십시오.',
@@ -69,11 +74,13 @@ const regradeAdvice: Translated = {
   ko: '지금의 목표로 채점하려면 “실습별”에서 다시 채점을 선택하거나 --regrade를 붙이십시오.',
 };
 
-export function refusalText({ reason, about, isOtherRevision, doubt }: Refusal, language: Language): string {
+export function refusalText({ reason, about, isOtherRevision, doubt, missed }: Refusal, language: Language): string {
   if (reason === 'unverified')
-    return [unverified[language][doubt ?? 'goals'](about), ...(isOtherRevision ? [otherRevision[language]] : [])].join(
-      ' ',
-    );
+    return [
+      unverified[language][doubt ?? 'goals'](about),
+      ...(missed ? [missedGoals[language](missed)] : []),
+      ...(isOtherRevision ? [otherRevision[language]] : []),
+    ].join(' ');
   const text = `${refusalMessages[language][reason]}${about && ` (${about})`}.`;
   return reason === 'altered-lab' ? `${text} ${regradeAdvice[language]}` : text;
 }

@@ -192,7 +192,7 @@ export function notesOf(row: Row, language: Language): string {
     refused && refusalText(refused, language),
     pending && words.pending(pending.seconds),
     recorded && claimText(recorded, language),
-    otherRelease && (verified ? words.testWith(otherRelease) : words.gradeWith(otherRelease)),
+    otherRelease && !override && (verified ? words.testWith(otherRelease) : words.gradeWith(otherRelease)),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     lacksRevision && words.lacksRevision,
     spansUpgrade && words.spansUpgrade,

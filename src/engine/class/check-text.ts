@@ -47,7 +47,9 @@ export async function checkText(stage: Stage, files: LabFiles, text: string, opt
   if ('refused' in outcome && !['unverified', 'log'].includes(outcome.refused.reason)) return outcome;
 
   const result = readAs(resultSchema, text);
-  const release = otherReleaseOf(result);
+  // All of its input may be new, in a lab that an earlier release handed out.
+  const isOpen = 'refused' in outcome && outcome.refused.reason === 'unverified';
+  const release = isOpen ? outcome.refused.about : otherReleaseOf(result);
   if (release === undefined) return outcome;
 
   const claim = await readClaim(result, files, stage, options.history);

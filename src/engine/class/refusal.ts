@@ -26,6 +26,8 @@ export interface Refusal {
   readonly isOtherRevision?: boolean;
   /** Set for an unverified result that does replay: what may have earned more in its own release. */
   readonly doubt?: 'test' | 'sitting';
+  /** Set for an unverified result whose replay misses these goals. */
+  readonly missed?: string;
 }
 
 const ABOUT_MAX = 200;
@@ -33,9 +35,14 @@ const ABOUT_MAX = 200;
 export class RefusalError extends Error {
   readonly refused: Refusal;
 
-  constructor(reason: RefusalReason, about = '', isOtherRevision = false) {
+  constructor(reason: RefusalReason, about = '', isOtherRevision = false, missed = '') {
     super(`${reason}: ${about}`);
-    this.refused = { reason, about: about.slice(0, ABOUT_MAX), ...(isOtherRevision && { isOtherRevision }) };
+    this.refused = {
+      reason,
+      about: about.slice(0, ABOUT_MAX),
+      ...(isOtherRevision && { isOtherRevision }),
+      ...(missed && { missed: missed.slice(0, ABOUT_MAX) }),
+    };
   }
 }
 

@@ -2,7 +2,6 @@ import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import type { LabPort } from '../ports';
-import { releaseOf } from '../replay/input-log';
 import { labIdOf, stageWithLab } from '../replay/lab-stage';
 import { capped } from '../replay/outcome';
 import type { ReplayObserver } from '../replay/player';
@@ -36,13 +35,12 @@ export async function verify(
   { isOtherRevision, handedOutIn, watchdog }: VerifyOptions = {},
 ): Promise<ReplayedResult> {
   const otherRelease = otherReleaseOf(result) ?? handedOutIn;
-  const unverified = otherRelease === undefined ? null : new RefusalError('unverified', otherRelease, isOtherRevision);
-  const replayed = await replayResult(result, files, stage, { watchdog, release: releaseOf(result) }).catch(
-    (error: unknown) => {
-      // The start of an older revision may use a command that fails now.
-      throw error instanceof LabError && unverified ? unverified : error;
-    },
-  );
+  const unverified = (missed?: string) =>
+    otherRelease === undefined ? null : new RefusalError('unverified', otherRelease, isOtherRevision, missed);
+  const replayed = await replayResult(result, files, stage, { watchdog }).catch((error: unknown) => {
+    // The start of an older revision may use a command that fails now.
+    throw (error instanceof LabError && unverified()) || error;
+  });
   const { verdicts, missing } = replayed;
   const claimed = Object.keys(result.verdicts).filter((goal) => entryOf(result.verdicts, goal) === 'met');
   const absent = claimed.filter((goal) => !verdicts.some((judged) => judged.goal === goal));
@@ -50,7 +48,10 @@ export async function verify(
   const areRemoved = isOtherRevision && absent.length < claimed.length;
   const unearned = [...missing, ...(areRemoved ? [] : absent)];
   if (unearned.length === 0) return { ...replayed, verdicts: capped(result, verdicts) };
-  throw unverified ?? new RefusalError(isOtherRevision ? 'altered-lab' : 'verdicts', unearned.join(', '));
+  throw (
+    unverified(unearned.join(', ')) ??
+    new RefusalError(isOtherRevision ? 'altered-lab' : 'verdicts', unearned.join(', '))
+  );
 }
 
 /** Replays a result in the lab that `files` define, whatever it claims. Throws RefusalError. */
@@ -58,10 +59,7 @@ export async function replayResult(
   result: Result,
   files: LabFiles,
   general: Stage,
-  {
-    release,
-    ...options
-  }: { readonly latchAll?: boolean; readonly watchdog?: ReplayObserver; readonly release?: string },
+  options: { readonly latchAll?: boolean; readonly watchdog?: ReplayObserver },
 ): Promise<ReplayedResult> {
   const { run } = result;
   if (!run?.start.lab || labIdOf(run.start.lab) !== result.lab) throw new RefusalError('start');

@@ -2,6 +2,7 @@ import { Fragment, lazy, Suspense, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { AcceptableGrade } from '../../../classroom/roster/claims';
 import { useMessages } from '../../messages';
+import { classMessages } from '../messages';
 import type { GradeTarget } from './ChangeGradeDialog';
 import { changeMessages } from './change-messages';
 
@@ -10,11 +11,14 @@ const ChangeGradeDialog = lazy(() => import('./ChangeGradeDialog'));
 /** Lets the instructor change one student's grade in one lab, or accept a claim. */
 function ChangeGradeButton({ accepts, ...target }: Omit<GradeTarget, 'claim'> & { accepts?: AcceptableGrade }) {
   const words = useMessages(changeMessages);
+  const { standings } = useMessages(classMessages);
+  const labelOf = ({ kind, score }: AcceptableGrade) =>
+    `${words.accept[kind](score)} (${score.passed ? standings.passed : standings.open})`;
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <button type="button" className="button" onClick={() => setOpen(true)}>
-        {accepts ? words.accept[accepts.kind](accepts.score) : words.change}…
+        {accepts ? labelOf(accepts) : words.change}…
       </button>
       {/* The button may be in a table, whose styles must not reach the dialog. */}
       <Suspense>

@@ -67,11 +67,12 @@ function GradeForm({ row: { student, overrides }, lab, grade, claim, total, pass
   const { columns, standings } = useMessages(classMessages);
   const [points, setPoints] = useState(String((claim?.score ?? grade)?.points ?? ''));
   const [chosenPass, choosePass] = useState<boolean>();
-  const [isMinimum, setMinimum] = useState(claim !== undefined);
+  const last = overrides.findLast((override) => override.lab === lab);
+  const [isMinimum, setMinimum] = useState(claim !== undefined || Boolean(last?.isMinimum));
   const [isUndoing, setUndoing] = useState(false);
   const [reason, setReason] = useState(claim ? words.accepted[claim.kind] : '');
   const passed = chosenPass ?? suggestedPass(Number(points), total, passMark, claim?.score ?? grade);
-  const isChanged = overrides.findLast((override) => override.lab === lab)?.to !== undefined;
+  const isChanged = last?.to !== undefined;
   const hasJoined = student.some(({ sender }) => sender?.startsWith(MEMBER_PREFIX));
   const audience = hasJoined ? words.told : words.toldLater;
 

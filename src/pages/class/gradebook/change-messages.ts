@@ -6,7 +6,7 @@ const en = {
   accept: {
     replayed: ({ points, of }: Score) => `Accept the replay’s ${points} / ${of}`,
     claimed: ({ points, of }: Score) => `Accept the claimed ${points} / ${of}`,
-    withTest: ({ points, of }: Score) => `Count the test as passed, for ${points} / ${of}`,
+    withTest: ({ points, of }: Score) => `Accept ${points} / ${of}, with the test as passed`,
   },
   now: ({ points, of }: Score) => `Now ${points} / ${of}`,
   none: 'No grade yet',
