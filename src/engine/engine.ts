@@ -374,12 +374,14 @@ export class Engine implements EngineContext {
     this.options.emit({ kind: 'failure', message, detail, kept: true });
   }
 
-  openTerminal(terminal: number, machine: string, columns: number, rows: number): Promise<void> {
+  /** Resolves to whether it goes on with a watcher. */
+  openTerminal(terminal: number, machine: string, columns: number, rows: number): Promise<boolean> {
     return this.act(() => {
       if (entryOf(this.world.machines, machine)?.power !== 'running') throw new Error(`${machine} is not running`);
       if (isTerminalLocked(this.world, machine)) throw new LockedError('host');
-      this.terminals.open(this.timeline.log, terminal, machine, columns, rows);
+      const isWatching = this.terminals.open(this.timeline.log, terminal, machine, columns, rows);
       this.loop.allowLogin();
+      return isWatching;
     });
   }
 
@@ -605,8 +607,7 @@ export class Engine implements EngineContext {
   }
 
   #afterSlice(): void {
-    const { machines } = this.world;
-    this.terminals.flush((machine) => entryOf(machines, machine)?.power === 'running');
+    this.terminals.flush(this.world);
     if (!this.loop.isInTurn) this.inputFeed.publish(this.lab, this.timeline.log.moment, this.terminals.states);
     this.labSession.observe(this.world);
     this.#latchWatcher?.observe(this.world);

@@ -98,8 +98,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       return engine.start(lab, fresh, first, student);
     },
     settle: done(() => engine.settle()),
-    'terminal.open': ({ terminal, machine, columns, rows }) =>
-      done(() => engine.openTerminal(terminal, machine, columns, rows))(),
+    'terminal.open': ({ terminal, machine, columns, rows }) => engine.openTerminal(terminal, machine, columns, rows),
     'terminal.close': ({ terminal }) => done(() => engine.act(() => engine.terminals.close(terminal)))(),
     'file.upload': async ({ terminal, file }) => (await transfers()).answerUpload(engine, terminal, file),
     'file.download': async ({ terminal, path }) =>

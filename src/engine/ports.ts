@@ -11,6 +11,7 @@ import type { ExamProgress } from '../lab/grading/exam';
 import type { Verdict } from '../lab/grading/goals';
 import type { TrialResult } from '../lab/grading/trial';
 import type { LabHost } from '../lab/lab-command';
+import type { Resumption } from '../shell/resumption';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
 import type { TerminalReader } from '../shell/terminal';
@@ -56,6 +57,8 @@ export interface TerminalPort {
   readonly blockedSince?: Millis;
   /** The shell that the user types into, which after `su` or `ssh` is not the login shell. */
   readonly shell?: ShellPort;
+  /** What a terminal in another world would need to go on from here. */
+  readonly resumption?: Resumption;
   close(): void;
 }
 
@@ -70,7 +73,13 @@ export interface SimulationPort {
   readonly runtime: Runtime;
   /** Absent in test doubles that run no programs. */
   readonly processes?: ProcessTable;
-  openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort;
+  openTerminal(
+    machine: string,
+    columns: number,
+    rows: number,
+    events: TerminalEvents,
+    resumption?: Resumption,
+  ): TerminalPort;
   /** The world as it would be if every terminal were closed now. */
   closed(): World;
   editorTexts?(): readonly EditorText[];

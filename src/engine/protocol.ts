@@ -53,7 +53,8 @@ export interface Requests {
   start: { params: StartOrder & { language: Language }; answer: StartAnswer };
   /** Follows `world.changing`. Answered once the new world is in place, its lab is loaded and its view is sent. */
   settle: { params: null; answer: null };
-  'terminal.open': { params: { terminal: number; machine: string; columns: number; rows: number }; answer: null };
+  /** Answers whether it goes on with a watcher, as after an undo. It then takes keys before it shows a prompt. */
+  'terminal.open': { params: { terminal: number; machine: string; columns: number; rows: number }; answer: boolean };
   'terminal.close': { params: { terminal: number }; answer: null };
   /** Puts a file into the directory of a terminal's shell. */
   'file.upload': { params: { terminal: number; file: Upload }; answer: Transfer };

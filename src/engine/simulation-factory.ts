@@ -1,4 +1,8 @@
 import { seedRandom } from '../kernel/random';
+import type { LabHost } from '../lab/lab-command';
+import { boundProcess } from '../shell/bound';
+import type { Process } from '../shell/process';
+import type { Resumption } from '../shell/resumption';
 import { TerminalSession } from '../shell/terminal';
 import { registerEvaluatorLoader } from '../simulation/invariants';
 import { parseWorld } from '../simulation/saved-world';
@@ -7,16 +11,25 @@ import type { World } from '../world/world';
 import { refundWaits } from './clock/free-waits';
 import { resumeCustomers } from './orders/customers';
 import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
+import { guardWatchers } from './terminals/watcher-guard';
 
 class EngineSimulation extends Simulation implements SimulationPort {
   /** Only kept in a lab whose time limit depends on them. */
   readonly #terminals: TerminalPort[] = [];
 
-  openTerminal(machine: string, columns: number, rows: number, events: TerminalEvents): TerminalPort {
+  openTerminal(
+    machine: string,
+    columns: number,
+    rows: number,
+    events: TerminalEvents,
+    resumption?: Resumption,
+  ): TerminalPort {
+    if (resumption?.watcher) guardWatchers(this.processes);
     const terminal = new TerminalSession(this.processes, {
       machine,
       columns,
       rows,
+      resumption,
       output: (data) => events.output(data),
       offer: (offer) => events.offer(offer),
     });
@@ -29,6 +42,12 @@ class EngineSimulation extends Simulation implements SimulationPort {
 registerEvaluatorLoader(() => import('../lab/grading/invariants'));
 
 const labCommand = () => import('../lab/lab-command');
+
+async function runLab(process: Process, host: LabHost): Promise<number> {
+  // The other actions reach the engine without a transaction.
+  if (process.argv[1] !== 'grade') boundProcess(process).running.refuseIfReadOnly();
+  return (await labCommand()).labProgram(host)(process);
+}
 
 /** Simulated ms for which an imported world is run, to check that it works. */
 const TRIAL_MS = 10_000;
@@ -48,7 +67,7 @@ export const simulationFactory = (fetchWorld: (name: string) => Promise<World | 
   run(world, lab) {
     const simulation = new EngineSimulation(
       world,
-      { lab: async (process) => (await labCommand()).labProgram(lab)(process) },
+      { lab: (process) => runLab(process, lab) },
       { lab: { load: async () => (await labCommand()).labCompleter(lab) } },
     );
     resumeCustomers(simulation.runtime);

@@ -8,6 +8,9 @@ import { changeWithPatternNotices } from './pattern-notices';
 /** Called after every change of the world. */
 export type WorldListener = (world: World) => void;
 
+/** Sees a change before it takes effect, and prevents it by throwing. */
+export type ChangeCheck = (before: World, after: World) => void;
+
 /** An exception in an event handler. Always an internal error, never a simulated tool's. */
 export class HandlerError extends Error {
   constructor(
@@ -58,13 +61,13 @@ export class Kernel {
    * Changes the world by mutating a draft. Atomic: an exception leaves the world unchanged. `cause` is the id of the
    * history entry that led to the change.
    */
-  transact<R>(change: (draft: World) => R, cause: number | null = null): R {
+  transact<R>(change: (draft: World) => R, cause: number | null = null, check?: ChangeCheck): R {
     let result!: R;
     const run = (draft: World) => {
       draft.cause = cause;
       result = change(draft);
     };
-    this.#commit(run);
+    this.#commit(run, check);
     return result;
   }
 
@@ -120,19 +123,20 @@ export class Kernel {
     return () => this.#listeners.delete(listener);
   }
 
-  #commit(recipe: (draft: World) => void): void {
+  #commit(recipe: (draft: World) => void, check?: ChangeCheck): void {
     const before = this.#world;
-    this.#change(recipe);
+    this.#change(recipe, check);
     const after = this.#world;
     for (const reaction of this.#reactions) {
       if (reaction.concerns(before, after)) this.#change((draft) => reaction.react(draft, before));
     }
   }
 
-  #change(change: (draft: World) => void): void {
+  #change(change: (draft: World) => void, check?: ChangeCheck): void {
     closeQueue();
     const world = produce(this.#world, (draft) => changeWithPatternNotices(draft, change));
     closeQueue();
+    check?.(this.#world, world);
     this.#replace(world);
   }
 

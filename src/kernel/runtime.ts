@@ -2,7 +2,7 @@ import type { HistoryKind, HistoryMap } from '../world/history';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { record } from './history';
-import type { Kernel } from './kernel';
+import type { ChangeCheck, Kernel } from './kernel';
 import { type Task, TaskPool } from './tasks';
 import type { Attempt } from './trace';
 
@@ -34,6 +34,7 @@ export class Runtime {
   #steps = 0;
   /** Called with the last world of each instant, before time advances. */
   onLeave: (world: World) => void = () => {};
+  checkTransaction?: ChangeCheck;
   /** Called after each transaction of a task, with the world before it and the history entry that the task acts on. */
   onTransaction?: (before: World, cause: number) => void;
   /** Called when a program on a machine tries something, with the history entry that it acts on. */
@@ -62,7 +63,7 @@ export class Runtime {
     this.transactions++;
     const before = this.world;
     const cause = this.tasks.current?.cause;
-    const result = this.kernel.transact(change, cause);
+    const result = this.kernel.transact(change, cause, this.checkTransaction);
     if (typeof cause === 'number') this.onTransaction?.(before, cause);
     this.tasks.worldChanged();
     return result;

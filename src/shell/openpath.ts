@@ -52,6 +52,7 @@ export async function openPath(caller: BoundProcess, path: string, mode: OpenMod
   const normal = normalizePath(full);
   const special = openSpecial(caller, normal);
   if (special) return special;
+  if (mode.write) caller.running.refuseIfReadOnly();
   if (caller.machine.volumes) await (await import('./devicefile')).whileCutOff(caller, full, mode.write);
   if (mayBeLazy(normal)) await (await import('./lazy-files')).refreshLazyFiles(caller, [normal], mode.write);
   const { machine, credentials: as } = caller;

@@ -20,6 +20,8 @@ import {
   type SpawnOptions,
   type Tty,
 } from './process';
+import type { ReadOnlyJob } from './read-only-job';
+import type { Resumption } from './resumption';
 import { defaultAction, signalNumbers } from './signals';
 import type { WorkBudget } from './work-budget';
 
@@ -130,10 +132,13 @@ export class RunningProcess {
   /** Set as soon as it has to end; its tasks still have to notice. */
   ending: { status: number } | null = null;
   /**
-   * Writes to a draft what the process would save on SIGHUP, such as the shell history. `isRewind`: the draft is an
-   * earlier world that the user is returning to.
+   * Writes to a draft what the process would save on SIGHUP, such as the shell history. `rewritten` is given if the
+   * draft is another world that the user is returning to, and collects the files that have been brought up to date in it.
    */
-  onHangUp: ((world: World, isRewind: boolean) => void) | null = null;
+  onHangUp: ((world: World, rewritten?: Set<string>) => void) | null = null;
+  /** Set on a login shell until it has gone on with this, and its watcher has ended. */
+  resumption: Resumption | undefined;
+  readOnlyJob: ReadOnlyJob | null = null;
   /** Set by an editor: the files that it would leave if its terminal were closed now. */
   recoveryFiles: (() => readonly RecoveryFile[]) | null = null;
   /** Set by a program that collects changes until they are committed. */
@@ -164,6 +169,17 @@ export class RunningProcess {
     this.#group = group;
     this.#group.add(this);
     this.boot = this.machine?.boot ?? 0;
+    if (setup.parent?.readOnlyJob) this.join(setup.parent.readOnlyJob);
+  }
+
+  join(job: ReadOnlyJob): void {
+    this.readOnlyJob = job;
+    job.add(this);
+  }
+
+  /** Call it before an effect that isn't a transaction, such as a signal. */
+  refuseIfReadOnly(): void {
+    this.readOnlyJob?.refuse(this);
   }
 
   get machine(): Machine | undefined {

@@ -151,6 +151,7 @@ export class ProcessTable implements Processes {
     const owner = targets[0]?.credentials.uid ?? record?.uid;
     if (uid !== 0 && owner !== uid) return 'Operation not permitted';
     if (signal === 'EXIT') return null;
+    caller.refuseIfReadOnly();
     const name = isSignalName(signal) ? signal : 'TERM';
     for (const target of targets) target.signal(name);
     if (targets.length === 0 && machine) this.signalDaemon(caller.machineName, Math.abs(pid), name);

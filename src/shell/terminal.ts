@@ -3,10 +3,12 @@ import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import { bash } from './bash/main';
 import { accountCredentials, findAccount, loginEnvironment } from './login';
+import type { Resumption } from './resumption';
 import type { RunningProcess } from './running';
 import { afterBoot } from './sulogin';
 import type { ProcessTable } from './table';
 import { DeviceTty, type Offer, TerminalDevice } from './tty';
+import { isLive, resumptionOf } from './watchers';
 
 /**
  * What the foreground of a terminal does; it decides how the clock runs.
@@ -27,6 +29,7 @@ export interface TerminalOptions {
   readonly user?: string;
   readonly columns: number;
   readonly rows: number;
+  readonly resumption?: Resumption;
   /** Characters for the screen. */
   output(data: string): void;
   /** Something for a note beside the terminal. */
@@ -58,6 +61,7 @@ export class TerminalSession {
     this.#line = terminal.path.replace('/dev/', '');
     const user = options.user ?? 'root';
     this.#shell = this.#login(machine, user, terminal.path);
+    this.#shell.resumption = options.resumption;
     this.#shell.atEnd.push(terminal.free, () => this.#logOut());
   }
 
@@ -95,7 +99,7 @@ export class TerminalSession {
     const shell = this.#shell;
     if (!shell || shell.status !== null || shell.ending) return 'closed';
     if (this.device.waiting > 0) return 'prompt';
-    return this.#foreground().some(({ program, argv }) => program?.isLive?.(argv)) ? 'realtime' : 'work';
+    return this.#foreground().some(isLive) ? 'realtime' : 'work';
   }
 
   get reader(): TerminalReader {
@@ -135,6 +139,12 @@ export class TerminalSession {
       ({ onHangUp, tty, stopped, ending }) =>
         onHangUp && !stopped && !ending && tty instanceof DeviceTty && tty.device === this.device,
     );
+  }
+
+  /** What a terminal in another world would need to go on from here. */
+  get resumption(): Resumption | undefined {
+    const shell = this.#shell;
+    return shell ? (shell.resumption ?? resumptionOf(shell, this.#foreground())) : undefined;
   }
 
   #foreground(): RunningProcess[] {

@@ -86,7 +86,7 @@ export class Simulation {
 
   /** The world as it would be if every terminal were closed now. */
   closed(): World {
-    return withRecoveryFiles(this.#hangUp(withoutSessions(this.world), false), this.processes).world;
+    return withRecoveryFiles(this.#hangUp(withoutSessions(this.world)), this.processes).world;
   }
 
   editorTexts(): readonly EditorText[] {
@@ -99,16 +99,16 @@ export class Simulation {
    */
   rewindTo(moment: World): { world: World; patches: Patches } {
     const closed = withoutSessions(moment);
-    const world = this.#hangUp(closed, true);
+    const world = this.#hangUp(closed, new Set());
     return { world, patches: patchesBetween(closed, world) };
   }
 
-  #hangUp(world: World, isRewind: boolean): World {
+  #hangUp(world: World, rewritten?: Set<string>): World {
     const hooks = [...this.processes.processes].flatMap(({ onHangUp }) => onHangUp ?? []);
     const kernel = new Kernel(world, {});
     if (hooks.length > 0)
       kernel.transact((draft) => {
-        for (const hook of hooks) hook(draft, isRewind);
+        for (const hook of hooks) hook(draft, rewritten);
       });
     return kernel.world;
   }

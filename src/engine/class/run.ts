@@ -14,8 +14,16 @@ const terminal = z.int().check(z.minimum(0), z.maximum(10_000));
 const cells = z.int().check(z.minimum(1), z.maximum(2_000));
 const kind = z.literal;
 
+const watcherStage = z.object({
+  argv: z.readonly(z.array(z.string())),
+  env: z.record(z.string(), z.string()),
+  cwd: z.string(),
+  errors: z.optional(z.enum(['output', 'null'])),
+});
+const resumption = z.optional(z.object({ cwd: z.string(), watcher: z.optional(z.readonly(z.array(watcherStage))) }));
+
 const action = z.discriminatedUnion('kind', [
-  z.object({ kind: kind('open'), terminal, machine: z.string(), columns: cells, rows: cells }),
+  z.object({ kind: kind('open'), terminal, machine: z.string(), columns: cells, rows: cells, resumption }),
   z.object({ kind: kind('close'), terminal }),
   z.object({ kind: kind('keys'), terminal, data: z.string() }),
   z.object({ kind: kind('size'), terminal, columns: cells, rows: cells }),

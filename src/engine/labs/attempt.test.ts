@@ -70,6 +70,16 @@ test('work that began in guided mode stays guided', async () => {
   expect(await solve()).toBe('guided');
 });
 
+test('guided work that is undone does not return in a challenge', async () => {
+  const { engine, show, rename, solve } = await visit();
+  await show('guided');
+  await rename('other');
+  await engine.undo();
+  await show('challenge');
+  await engine.redo();
+  expect(await solve()).toBe('guided');
+});
+
 test('a look at the guided text counts, through undo and a reload', async () => {
   const { engine, store, show, rename } = await visit();
   await show('challenge');

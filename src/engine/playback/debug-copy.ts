@@ -69,7 +69,7 @@ export class DebugCopy implements Playback {
       isFrozen: () => false,
       hasPendingView: () => false,
       beforeRun: nothing,
-      afterSlice: () => this.terminals.flush((machine) => this.#isRunning(machine)),
+      afterSlice: () => this.terminals.flush(this.world),
       onIdle: () => this.#checkpoints.trim(),
       housekeeping: () => engine.wake(),
       onError: (error) => engine.reportFailure(error),
@@ -169,7 +169,7 @@ export class DebugCopy implements Playback {
   }
 
   #rewind(world: World, branch: TimelineBranch): void {
-    this.terminals.dropAll('replaced');
+    this.terminals.carryOver(this.world, world, () => this.terminals.dropAll('replaced'));
     this.#simulation = this.#run(this.#simulation.rewindTo(world).world);
     this.#branch = branch;
     this.#branch.follow(this.#simulation.runtime);

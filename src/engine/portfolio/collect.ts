@@ -74,7 +74,8 @@ export async function collectWork(
     }
     try {
       if (isGraded) graded.push(...(await gradeAttempts(engine, stage, lab, state, author)));
-      if (!hasWork(state) || marks.get(lab)?.movedWork === workPrint(state)) continue;
+      const isWorthKeeping = hasWork(state) || (isGraded && Boolean(state.redo?.length));
+      if (!isWorthKeeping || marks.get(lab)?.movedWork === workPrint(state)) continue;
       if (isGraded && state === present) {
         await markWithTest(engine, lab, state);
         const mark = entryOf(progress.marks, lab);

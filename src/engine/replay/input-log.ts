@@ -3,6 +3,7 @@ import { RELEASE, UNVERSIONED_RELEASE } from '../../kernel/release';
 import type { Runtime } from '../../kernel/runtime';
 import type { Withheld } from '../../lab/grading/display';
 import type { Visit } from '../../programs/network/browser/page';
+import type { Resumption } from '../../shell/resumption';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -22,6 +23,8 @@ export type InputAction =
       readonly machine: string;
       readonly columns: number;
       readonly rows: number;
+      /** After an undo or a redo. */
+      readonly resumption?: Resumption;
     }
   | { readonly kind: 'close'; readonly terminal: number }
   | { readonly kind: 'keys'; readonly terminal: number; readonly data: string }
@@ -173,18 +176,17 @@ export class InputLog {
     columns: number,
     rows: number,
     events: TerminalEvents,
+    resumption?: Resumption,
   ): TerminalPort & { readonly number: number } {
     const terminal = this.#terminals++;
-    this.write({ kind: 'open', terminal, machine, columns, rows });
+    this.write({ kind: 'open', terminal, machine, columns, rows, ...(resumption && { resumption }) });
     let characters = 0;
-    const port = this.#simulation.openTerminal(machine, columns, rows, {
-      ...events,
-      output: (data) => {
-        characters += data.length;
-        this.monitor.noteOutput(terminal, this.#runtime.world.now);
-        events.output(data);
-      },
-    });
+    const output = (data: string) => {
+      characters += data.length;
+      this.monitor.noteOutput(terminal, this.#runtime.world.now);
+      events.output(data);
+    };
+    const port = this.#simulation.openTerminal(machine, columns, rows, { ...events, output }, resumption);
     this.monitor.add(terminal, port);
     const write = this.write.bind(this);
     return {
@@ -204,6 +206,9 @@ export class InputLog {
       },
       get shell() {
         return port.shell;
+      },
+      get resumption() {
+        return port.resumption;
       },
       input(data) {
         write({ kind: 'keys', terminal, data });

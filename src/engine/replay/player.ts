@@ -236,12 +236,12 @@ export class Player {
     if (terminal?.port.state !== 'closed' || terminal.isLost || !this.#pacer.wasOpen(number)) return;
     this.isInStep = false;
     if (!this.#mayWait) return;
-    await this.#open(terminal.opening);
+    await this.#open({ ...terminal.opening, resumption: undefined });
     await this.clock.wait(PATIENCE_MS, () => this.#terminals.get(number)?.port.state !== 'work');
   }
 
   async #open(opening: OpenAction): Promise<void> {
-    const { terminal, machine, columns, rows } = opening;
+    const { terminal, machine, columns, rows, resumption } = opening;
     // The page only opens terminals on running machines.
     const isRunning = () => entryOf(this.#world.machines, machine)?.power === 'running';
     if (this.#mayWait && !isRunning()) await this.clock.wait(PATIENCE_MS, isRunning);
@@ -252,16 +252,14 @@ export class Player {
       !this.#mayWait && deed.kind === 'hold' && deed.terminal === terminal ? [deed.characters] : [],
     );
     let characters = 0;
-    const port = this.log.openTerminal(machine, columns, rows, {
-      output: (data) => {
-        for (const observer of this.#options.observers) observer.onOutput?.(terminal, data, this.#world);
-        characters += data.length;
-        if (holds[0] !== characters) return;
-        holds.shift();
-        port.pauseOutput(true);
-      },
-      offer: () => {},
-    });
+    const output = (data: string) => {
+      for (const observer of this.#options.observers) observer.onOutput?.(terminal, data, this.#world);
+      characters += data.length;
+      if (holds[0] !== characters) return;
+      holds.shift();
+      port.pauseOutput(true);
+    };
+    const port = this.log.openTerminal(machine, columns, rows, { output, offer: () => {} }, resumption);
     this.#terminals.set(terminal, { port, opening, isLost: !isRunning() });
   }
 

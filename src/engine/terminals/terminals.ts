@@ -1,7 +1,10 @@
+import { entryOf } from '../../kernel/records';
 import type { TerminalReader } from '../../shell/terminal';
-import type { SimulationPort, TerminalPort, TerminalState } from '../ports';
+import type { World } from '../../world/world';
+import type { SimulationPort, TerminalEvents, TerminalPort, TerminalState } from '../ports';
 import { OutputBuffer } from './output';
 import type { TerminalNotice } from './output-gate';
+import { Resumptions } from './resumptions';
 
 interface OpenTerminal {
   /** `number` is its number in the input log. */
@@ -19,25 +22,29 @@ export class Terminals {
   readonly #open = new Map<number, OpenTerminal>();
   readonly #emit: (notice: TerminalNotice) => void;
   #lastStroke: number | undefined;
+  #resumptions = new Resumptions();
 
   constructor(emit: (notice: TerminalNotice) => void) {
     this.#emit = emit;
   }
 
+  /** Returns whether the terminal goes on with a watcher, and so shows no prompt yet. */
   open(
     simulation: Pick<SimulationPort, 'openTerminal'>,
     terminal: number,
     machine: string,
     columns: number,
     rows: number,
-  ): void {
-    this.close(terminal);
+  ): boolean {
+    if (this.#open.has(terminal)) this.close(terminal);
+    const resumption = this.#resumptions.of(terminal, machine);
     let entry: OpenTerminal | null = null;
     const early: string[] = [];
-    const port = simulation.openTerminal(machine, columns, rows, {
+    const events: TerminalEvents = {
       output: (data) => (entry ? entry.output.write(data) : early.push(data)),
       offer: (offer) => this.#emit({ kind: 'terminal.offer', terminal, offer }),
-    });
+    };
+    const port = simulation.openTerminal(machine, columns, rows, events, resumption);
     const output = new OutputBuffer(
       (data) => this.#emit({ kind: 'terminal.output', terminal, data }),
       (paused) => port.pauseOutput(paused),
@@ -45,9 +52,11 @@ export class Terminals {
     entry = { port, output };
     this.#open.set(terminal, entry);
     for (const data of early) output.write(data);
+    return resumption?.watcher !== undefined;
   }
 
   close(terminal: number): void {
+    this.#resumptions.forget(terminal);
     const entry = this.#open.get(terminal);
     if (!entry) return;
     this.#open.delete(terminal);
@@ -62,6 +71,25 @@ export class Terminals {
       this.#emit({ kind: 'terminal.closed', terminal, why });
     }
     this.#open.clear();
+    this.#resumptions = new Resumptions();
+  }
+
+  /** Runs `replace`, which drops the terminals. When the page opens them again, they go on where they were. */
+  carryOver(from: World, to: World, replace: () => void): void {
+    const resumptions = this.#resumptions;
+    this.#noteResumptions(from);
+    replace();
+    resumptions.moveTo(to);
+    this.#resumptions = resumptions;
+  }
+
+  #noteResumptions({ machines }: World): void {
+    for (const [terminal, { port }] of this.#open) {
+      const machine = entryOf(machines, port.machine);
+      // A shutdown ends the watcher before the terminal.
+      if (machine?.power === 'running' && port.state !== 'closed')
+        this.#resumptions.note(terminal, machine, port.resumption);
+    }
   }
 
   /** Whether this input runs a command: Enter at a prompt. */
@@ -97,14 +125,18 @@ export class Terminals {
   }
 
   /** Sends buffered output, and reports shells that have exited. */
-  flush(isRunning: (machine: string) => boolean): void {
+  flush(world: World): void {
+    this.#noteResumptions(world);
     for (const [terminal, entry] of this.#open) {
       entry.output.flush();
       this.#reportReader(terminal, entry);
       entry.hasPrompted ||= entry.port.state === 'prompt';
       if (entry.port.state !== 'closed') continue;
       this.#open.delete(terminal);
-      this.#emit({ kind: 'terminal.closed', terminal, why: isRunning(entry.port.machine) ? 'exit' : 'power' });
+      const isRunning = entryOf(world.machines, entry.port.machine)?.power === 'running';
+      if (isRunning) this.#resumptions.forget(terminal);
+      else this.#resumptions.lose(terminal);
+      this.#emit({ kind: 'terminal.closed', terminal, why: isRunning ? 'exit' : 'power' });
     }
   }
 
@@ -116,9 +148,11 @@ export class Terminals {
     this.#emit({ kind: 'terminal.reader', terminal, reader });
   }
 
-  /** Whether a shell has yet to show its first prompt. */
+  /** Whether a shell has yet to show its first prompt, or the watcher that it goes on with. */
   get isLoggingIn(): boolean {
-    return [...this.#open.values()].some(({ port, hasPrompted }) => !hasPrompted && port.state === 'work');
+    return [...this.#open.values()].some(
+      ({ port, hasPrompted }) => !hasPrompted && (port.state === 'work' || port.state === 'realtime'),
+    );
   }
 
   get states(): TerminalState[] {

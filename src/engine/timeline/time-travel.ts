@@ -90,8 +90,9 @@ export function forkAt(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'mo
   timeline.keepOther(left, to.world);
 }
 
-/** Installs an earlier or an undone world. Shell histories keep the commands that were typed since. */
+/** Installs an earlier or an undone world. Shell histories keep the commands that were typed since, and watchers go on. */
 function rewind(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'moment'>, branch: TimelineBranch): void {
   const { world, patches } = engine.simulation.rewindTo(migrateStored(to));
-  engine.install(world, to.moment ? { from: to.moment, patches } : { world }, 'replaced', branch);
+  const origin = to.moment ? { from: to.moment, patches } : { world };
+  engine.terminals.carryOver(engine.world, world, () => engine.install(world, origin, 'replaced', branch));
 }

@@ -17,6 +17,7 @@ import { expandText } from './expand';
 import { jobLine, stateOf } from './joblist';
 import { offerNote } from './offers';
 import { decodePrompt } from './prompt';
+import { resume } from './resume';
 import type { Shell } from './shell';
 import { needsAnotherLine, parseSource } from './syntax';
 import { parseWord } from './words';
@@ -43,14 +44,23 @@ export function prepareInteractive(shell: Shell): void {
 /** The loop of an interactive shell. */
 export async function runInteractive(shell: Shell): Promise<void> {
   loadHistory(shell);
-  shell.running.onHangUp = (world, isRewind) => keepHistory(shell, world, isRewind);
+  shell.running.onHangUp = (world, rewritten) => keepHistory(shell, world, rewritten);
   const device = deviceOf(shell.running.tty);
   if (device) device.foreground = shell.running.group;
   try {
+    await resumeTerminal(shell);
     await loop(shell);
   } finally {
     saveHistory(shell);
   }
+}
+
+async function resumeTerminal(shell: Shell): Promise<void> {
+  const { resumption } = shell.running;
+  if (!resumption) return;
+
+  await interruptible(shell, () => resume(shell, resumption).then(() => true));
+  shell.running.resumption = undefined;
 }
 
 async function loop(shell: Shell): Promise<void> {
@@ -293,17 +303,20 @@ function loadHistory(shell: Shell): void {
 /** Writes the session's lines behind those in the file. */
 function saveHistory(shell: Shell): void {
   if (shell.process.running.machine?.power !== 'running') return;
-  shell.running.table.runtime.transact((world) => keepHistory(shell, world, false));
+  shell.running.table.runtime.transact((world) => keepHistory(shell, world));
 }
 
-/** `all`: also the lines that were in the file when the shell began. */
-function keepHistory(shell: Shell, world: World, all: boolean): void {
+/** In another world, the first shell of a file also writes the lines that it began with. The other shells add theirs. */
+function keepHistory(shell: Shell, world: World, rewritten?: Set<string>): void {
   const path = shell.vars.get('HISTFILE');
+  const file = `${shell.running.machineName}:${path}`;
+  const all = rewritten?.has(file) === false;
   const lines = all ? shell.history : shell.history.slice(shell.historySaved);
   const machine = world.machines[shell.running.machineName];
   if (!path || lines.length === 0 || !machine) return;
   // A result is refused if an undo has written any other file.
-  if (all && !path.endsWith('/.bash_history')) return;
+  if (rewritten && !path.endsWith('/.bash_history')) return;
+  rewritten?.add(file);
 
   // A home that can't be written keeps no history; bash says nothing either.
   suppress(FileError, () =>

@@ -10,7 +10,7 @@ const CUT: FaultRequest = {
   parts: ['node2', 'node3'].map((to) => ({ kind: 'link', from: 'node1', to, cut: true })),
 };
 
-test('the parts of a fault are logged one by one, and undone in one step', () =>
+test('the parts of a fault are logged one by one, and undone and redone in one step', () =>
   practise('trio', async ({ engine }) => {
     await engine.fault({ kind: 'load', machine: 'node2', average: 1 });
     expect(await engine.fault(CUT)).toBeNull();
@@ -24,6 +24,10 @@ test('the parts of a fault are logged one by one, and undone in one step', () =>
     expect(await engine.undo()).toBe('west ↔ east: cut');
     expect(engine.world.faults).toEqual([]);
     expect(engine.world.machines.node2?.load).toBe(1);
+
+    expect(await engine.redo()).toBe('west ↔ east: cut');
+    expect(engine.world.faults.map(({ to }) => to)).toEqual(['node2', 'node3']);
+    expect(await engine.redo()).toBeNull();
   }));
 
 test('a retry repeats all parts of a fault', () =>

@@ -144,6 +144,16 @@ test('neither undo nor a fork takes the finish of an exam back, and a reset begi
   await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeGreaterThan(later + 590_000);
 }, 120_000);
 
+test('redo does not lead from a finished exam into an attempt that was left', async () => {
+  const { engine, type } = await open(labWith('freeWaits: true'));
+  await type('lab finish');
+  await engine.reset();
+  expect(await engine.undo()).toBe('reset');
+
+  expect(await engine.redo()).toBeNull();
+  expect(engine.world.lab?.handedIn).toBeDefined();
+}, 120_000);
+
 test("a copy of an exam is practice, and shows no grades while this browser's attempt runs", async () => {
   const { engine, type } = await open(labWith(''));
   await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeDefined();

@@ -91,6 +91,26 @@ test('undo reaches a fault past the commands that watched the cluster react to i
   expect(engine.world.faults).toEqual([]);
 });
 
+test('redo brings back what followed the fault, with its past on the timeline', async () => {
+  const undoneAt = engine.world.now;
+  const hasFenced = (history = engine.displayedWorld.history) =>
+    history.some(({ kind }) => kind === 'pacemaker.fenced');
+  expect(await engine.redo()).toBe('split: node1');
+  expect([hasFenced(), hasFenced([...engine.timeline.histories(engine.world).present.history])]).toEqual([true, true]);
+
+  await engine.look('present', undoneAt + 1_000);
+  expect([engine.displayedWorld.faults.length > 0, hasFenced()]).toEqual([true, false]);
+  engine.show(null);
+  await engine.undo();
+});
+
+test('a change ends redo, and looking does not', async () => {
+  await type('pcs status');
+  expect(publicViewOf(engine).redo).toBe('split: node1');
+  await type('touch /root/other');
+  expect([publicViewOf(engine).redo, await engine.redo()]).toEqual([null, null]);
+});
+
 test('undo in a debugged copy takes back the copy’s changes, and never the user’s own', async () => {
   await type('touch /root/mine');
   await engine.labSession.play({ trial: 'any' }, [engine.world]);
@@ -100,6 +120,8 @@ test('undo in a debugged copy takes back the copy’s changes, and never the use
   await engine.undo();
   expect(engine.displayedWorld.machines.node3?.power).toBe('running');
   expect(await engine.undo()).toBeNull();
+  await engine.redo();
+  expect(engine.displayedWorld.machines.node3?.power).toBe('off');
   expect(engine.labSession.playback?.view.isDebugging).toBe(true);
   engine.show(null);
   expect(await engine.undo()).toBe('node1# touch /root/mine');

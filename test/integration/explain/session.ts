@@ -51,7 +51,7 @@ export async function openSession(
       engine.notice({ kind: 'terminal.input', terminal: 1, data });
       await waiting();
     }
-    engine.terminals.flush(() => true);
+    engine.terminals.flush(engine.world);
     await expect.poll(() => engine.outputGate.isHolding, { timeout: 120_000, interval: 5 }).toBe(false);
     return screen;
   };
