@@ -149,6 +149,26 @@ describe('a terminal session', () => {
     expect(await terminal.type('\t')).toContain('sleep   sleepy  \r\n');
   });
 
+  it.each([
+    ['dd if=/etc/pas', 'swd '],
+    ['FILE=/etc/pas', 'swd '],
+    ['grep --file="/etc/pas', 'swd" '],
+    ['echo a=b=/et', 'c/'],
+    ['echo "a=/et', '\x07'],
+  ])('completes a path after = in %s', async (typed, added) => {
+    const terminal = await ready();
+    await terminal.type(typed);
+
+    expect(await terminal.type('\t')).toBe(added);
+  });
+
+  it('offers a pasted block without any of its prompts', async () => {
+    const terminal = await ready();
+    await terminal.type('\x1b[200~# echo one\r# echo two\x1b[201~\r');
+
+    expect(terminal.offers).toEqual(['echo one\necho two']);
+  });
+
   it('offers an argument in Latin letters only if its command failed', async () => {
     const terminal = await ready();
     await terminal.type('cd /ㄷㅅㅊ\recho ㅇㅋ\rcd 문서\r');

@@ -11,7 +11,8 @@ const KEYWORDS = 'if then else elif fi case esac for select while until do done 
 
 /** What Tab proposes: commands, files, variables, users, hosts, and what a command's completer knows. */
 export function complete(shell: Shell, line: string, cursor: number): Completion {
-  const found = propose(shell, line, cursor);
+  const whole = propose(shell, line, cursor);
+  const found = whole.candidates.length > 0 ? whole : (fileAfterEquals(shell, line.slice(0, cursor)) ?? whole);
   const quote = /^['"]/.exec(line.slice(found.start, cursor))?.[0];
   if (quote === undefined) return found;
   return {
@@ -53,6 +54,13 @@ function propose(shell: Shell, line: string, cursor: number): Completion {
     if (found.candidates.length > 0) return found;
   }
   return files(shell, quoteless, start);
+}
+
+/** Readline breaks words at `=`, so the value in `devices=/dev/sd` or `--file=~/a` completes as a file's name. */
+function fileAfterEquals(shell: Shell, before: string): Completion | undefined {
+  const { start, current } = split(before);
+  const name = /^[^'"\\]*=/.exec(current)?.[0];
+  return name === undefined ? undefined : files(shell, unquote(current.slice(name.length)), start + name.length);
 }
 
 /** Loads what `complete` will need for this line. */

@@ -31,7 +31,7 @@ function correctionOf(shell: Shell, typed: string): Correction | null {
     return { line: latinFromHangul(typed) ?? typed, why: 'hangul' };
   const plain = plainFromSlide(typed);
   const line = plain ?? typed;
-  const command = line.replace(PROMPT, '');
+  const command = withoutPrompt(line);
   if (command !== line && isKnown(shell, firstWord(command))) return { line: command, why: 'prompt' };
   const [before, last] = shell.history.slice(-2);
   if (/^--?[a-z]/i.test(line) && before !== undefined && last?.trim() === typed)
@@ -43,6 +43,12 @@ function correctionOf(shell: Shell, typed: string): Correction | null {
 function argumentCorrection(shell: Shell, typed: string, output: string): Correction | null {
   const line = withLatinArguments(typed, [output, ...shell.history].join('\n'));
   return line !== null && isKnown(shell, firstWord(line)) ? { line, why: 'hangul' } : null;
+}
+
+/** Each line of a pasted block may begin with the first one's prompt. */
+function withoutPrompt(text: string): string {
+  const prompt = PROMPT.exec(text)?.[0];
+  return prompt === undefined ? text : text.slice(prompt.length).replaceAll(`\n${prompt}`, '\n');
 }
 
 const firstWord = (line: string): string => line.split(/[\s;|&<>()]/)[0] ?? '';
