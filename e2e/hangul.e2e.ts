@@ -22,6 +22,30 @@ test('a Hangul syllable typed through an IME arrives once', async ({ page, conte
   await expect.poll(() => student.screen('node1')).toMatch(/# echo 한글\n한글\n/);
 });
 
+test('Hangul arrives from the events with which Apple’s WebKit composes it', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' }));
+  const student = new Student(page);
+  await student.open('ko');
+  await student.focusTerminal('node1');
+  await page.keyboard.type('echo ');
+
+  // Each key first rewrites the field, and goes down afterwards. Fast typists release none of them in between.
+  await page.evaluate(() => {
+    const field = document.activeElement as HTMLTextAreaElement;
+    const start = field.value;
+    for (const text of ['ㅎ', '하', '한', '한ㄱ', '한그', '한글', '한그리', '한그릴', '한그리']) {
+      const isNew = /[ㄱ-ㅎ]$/.test(text);
+      const edit = { inputType: isNew ? 'insertText' : 'insertReplacementText', data: text.at(-1), bubbles: true };
+      field.dispatchEvent(new InputEvent('beforeinput', edit));
+      field.value = start + text;
+      field.dispatchEvent(new InputEvent('input', { ...edit, composed: true }));
+      field.dispatchEvent(new KeyboardEvent('keydown', { keyCode: 229, bubbles: true }));
+    }
+  });
+  await page.keyboard.type(' ok\n');
+  await expect.poll(() => student.screen('node1')).toMatch(/# echo 한그리 ok\n한그리 ok\n/);
+});
+
 test('a command typed on the Hangul layout is offered in Latin letters', async ({ page, context }) => {
   const student = new Student(page);
   await student.open('ko');

@@ -6,7 +6,7 @@ import { getMessages } from '../../messages';
 import { InaccessibleFileError } from '../files/read-file';
 import type { MachineTerminal, TypingOptions } from '../terminals/machine-terminal';
 import { engine } from './engine';
-import { prepareWorld, undoStep } from './entry';
+import { prepareWorld, redoStep, undoStep } from './entry';
 import { requestPrediction } from './predictions';
 import { editorTexts } from './saving';
 import { sessionActions, useSession } from './session';
@@ -76,6 +76,7 @@ export const act = {
   },
   step: () => void engine().ask('step', null).catch(showError),
   undo: () => void undoStep().catch(showError),
+  redo: () => void redoStep().catch(showError),
   reset: () => loadWorld(() => engine().ask('reset', null)),
   /** `student` names whose values the lab gets, if it has no saved work. */
   openLab: async (lab: string, student?: string) => {

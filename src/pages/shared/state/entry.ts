@@ -13,6 +13,7 @@ let isUnsettled = false;
 let isNew = false;
 let isFile = false;
 let undone: string | null = null;
+let redone: string | null = null;
 
 /** Whether the latest entry led to a world that is new to the user, unlike one from undo or a file. */
 export const isNewWorld = (): boolean => isNew;
@@ -23,14 +24,22 @@ export const isFromFile = (): boolean => isFile;
 /** What the latest entry undid, if it was an undo. */
 export const undoneStep = (): string | null => undone;
 
+/** What the latest entry did again, if it was a redo. */
+export const redoneStep = (): string | null => redone;
+
 export const undoStep = (undo = () => engine().ask('undo', null)): Promise<void> =>
   enterWorld(async () => {
     undone = await undo();
   });
 
+export const redoStep = (): Promise<void> =>
+  enterWorld(async () => {
+    redone = await engine().ask('redo', null);
+  });
+
 /** Runs `change`, which may replace the world any number of times. Entries may overlap, and then end together. */
 export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
-  if (unfinished++ === 0) [isNew, isFile, undone] = [false, false, null];
+  if (unfinished++ === 0) [isNew, isFile, undone, redone] = [false, false, null, null];
   sessionActions.beginEntry();
   try {
     return await change();

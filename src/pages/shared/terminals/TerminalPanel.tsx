@@ -23,6 +23,7 @@ import { WaitingLines } from './WaitingLines';
 const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu')).TerminalMenu }));
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
 const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog')).PasteDialog }));
+const SearchBar = lazy(async () => ({ default: (await import('./SearchBar')).SearchBar }));
 const TransferView = lazy(() => import('../transfer/TransferView'));
 
 const touchScreen = matchMedia('(pointer: coarse)');
@@ -53,6 +54,7 @@ export function TerminalPanel({ machine, number = 1, visible, onOutcome, notices
   const [pasting, setPasting] = useState<string | null>(null);
   const [offer, setOffer] = useState<Correction | KeyboardHint | null>(null);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);
+  const [searches, setSearches] = useState(0);
   const [showsWayOut, setShowsWayOut] = useState(false);
   const isTransferring = useTransfer(({ shown }) => shown?.machine === machine) && isUsed;
 
@@ -60,6 +62,7 @@ export function TerminalPanel({ machine, number = 1, visible, onOutcome, notices
     const element = panel.current;
     if (!element) return;
     terminal.confirmPaste = setPasting;
+    terminal.search = () => setSearches((count) => count + 1);
     terminal.offer = (offered) => (offered && 'status' in offered ? onOutcome?.(offered) : setOffer(offered));
     terminal.attach(element);
     const observer = new ResizeObserver(() => terminal.fit());
@@ -91,6 +94,10 @@ export function TerminalPanel({ machine, number = 1, visible, onOutcome, notices
   // Tab leads into the terminal but not out of it, so whoever presses it may be looking for the way out.
   const offerWayOut = ({ key }: KeyboardEvent) => {
     if (key === 'Tab' || key === 'Enter') setShowsWayOut(key === 'Tab');
+  };
+  const closeSearch = () => {
+    setSearches(0);
+    terminal.focus();
   };
   const finishPaste = (text: string | null) => {
     setPasting(null);
@@ -142,6 +149,7 @@ export function TerminalPanel({ machine, number = 1, visible, onOutcome, notices
         {notices?.(offer !== null)}
         {visible && touchScreen.matches && <TouchKeys terminal={terminal} />}
         {menu && <TerminalMenu terminal={terminal} at={menu} close={() => setMenu(null)} />}
+        {searches > 0 && <SearchBar xterm={terminal.xterm} request={searches} close={closeSearch} />}
         {pasting !== null && <PasteDialog text={pasting} onClose={finishPaste} />}
         {isTransferring && <TransferView />}
       </Suspense>

@@ -1,6 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Unicode11Addon } from '@xterm/addon-unicode11';
 import { Terminal } from '@xterm/xterm';
+import { PASTE_END, PASTE_START } from '../../../shell/readline/keys';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { showError } from '../state/actions';
@@ -13,6 +14,8 @@ import { copyText } from './clipboard';
 import { hasKeptKeys, keepKey, keepKeysForCommand, takeKeptKeys } from './kept-keys';
 import { mayTakeKeptKeys } from './key-recipient';
 import { markUsed } from './last-used';
+import { isPasteKey } from './paste-key';
+import { withoutPrompts } from './pasted-prompts';
 import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
 import { StickyControl } from './sticky-control';
@@ -20,6 +23,7 @@ import { type TerminalName, terminalKey, terminalLabel } from './terminal-name';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
 import { Typist } from './typist';
 import { hasHardwareWebgl } from './webgl-support';
+import { forwardWebKitHangul } from './webkit-hangul';
 
 const SCROLLBACK_LINES = 2_000;
 /** Added to the font size because the WebGL renderer rounds the cell width down, and 6.999 px would become 6. */
@@ -60,6 +64,8 @@ export class MachineTerminal {
   hasUserInput = false;
   /** Set by the panel: asks the user to confirm a multi-line paste. */
   confirmPaste: (text: string) => void = (text) => this.xterm.paste(text);
+  /** Set by the panel: opens the search of the scrollback. */
+  search: () => void = () => {};
   readonly control = new StickyControl();
   /** True between pressing Enter and the first output. */
   #awaitingOutput = false;
@@ -93,6 +99,7 @@ export class MachineTerminal {
     this.xterm.onData((data) => this.#handleInput(data));
     this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
     this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });
+    forwardWebKitHangul(this.element, (keys) => this.xterm.input(keys));
     this.element.addEventListener('focusin', () => this.#handleFocus());
     this.#shell = new ShellConnection(id, name, this.xterm, {
       written: () => this.#handleOutput(),
@@ -233,7 +240,20 @@ export class MachineTerminal {
 
   paste(text: string): void {
     if (this.#wouldRun(text)) this.confirmPaste(text);
+    else if (this.#isAtPrompt && withoutPrompts(text, this.name.machine) !== text) this.#pasteCommands(text);
     else this.xterm.paste(text);
+  }
+
+  /** Each terminal that shares the keys gets the commands for its own machine. */
+  #pasteCommands(block: string): void {
+    this.xterm.scrollToBottom();
+    for (const terminal of this.group ?? [this])
+      terminal.#sendHere(PASTE_START + withoutPrompts(block, terminal.name.machine).replaceAll('\n', '\r') + PASTE_END);
+  }
+
+  /** An editor turns on bracketed paste too. */
+  get #isAtPrompt(): boolean {
+    return this.xterm.modes.bracketedPasteMode && this.xterm.buffer.active.type === 'normal';
   }
 
   /** Several lines run without Enter unless bracketed paste is on. It is off while a command runs. */
@@ -281,7 +301,7 @@ export class MachineTerminal {
     this.hasUserInput = true;
     this.#awaitingOutput = data === '\r';
     if (this.typist.isWaiting && this.#shell.isRunning && !this.#canPaste) this.#keysAfterText += data;
-    else if (!this.#canPaste || this.typist.passes(data)) this.#shell.send(data, stroke);
+    else if (!this.#shell.isRunning || this.typist.passes(data)) this.#shell.send(data, stroke);
   }
 
   #takeKeptKeys(): void {
@@ -291,7 +311,6 @@ export class MachineTerminal {
   }
 
   #handlePrompt(): void {
-    this.typist.forget();
     this.#typePendingText();
     endFirstScreen();
   }
@@ -330,12 +349,19 @@ export class MachineTerminal {
     if (control && event.shiftKey && key === 'c') return this.#copy(event);
     if (event.metaKey && key === 'c' && this.xterm.hasSelection()) return this.#copy(event);
     // The browser fires a paste event next, so xterm must not send ^V.
-    if ((control && key === 'v') || (event.shiftKey && event.key === 'Insert')) return false;
+    if (isPasteKey(event, this.xterm)) return false;
+    if (event.code === 'KeyF' && (event.metaKey || (control && event.shiftKey))) return this.#search(event);
     // Page shortcuts. Ctrl+K belongs to readline in a terminal, so the palette uses Ctrl+Shift+K here.
     if (control && event.shiftKey && (key === 'k' || key === 'z')) return false;
     if (event.altKey && !event.ctrlKey && /^(Digit[0-9]|Key[PLMW])$/.test(event.code)) return false;
     if (control && event.key === 'F6') return false;
     return true;
+  }
+
+  #search(event: KeyboardEvent): false {
+    event.preventDefault();
+    this.search();
+    return false;
   }
 
   #copy(event: KeyboardEvent): false {

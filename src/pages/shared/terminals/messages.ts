@@ -11,3 +11,25 @@ const ko: typeof en = {
 };
 
 export const keyboardMessages: Catalog<typeof en> = { en, ko };
+
+const searchEn = {
+  title: 'Find in the terminal',
+  none: 'No results',
+  position: (at: number, count: number) => `${at} of ${count}`,
+  many: (count: number) => `${count} or more`,
+  older: 'Earlier match (Enter)',
+  newer: 'Later match (Shift+Enter)',
+  close: 'Close (Esc)',
+};
+
+const searchKo: typeof searchEn = {
+  title: '터미널에서 찾기',
+  none: '결과 없음',
+  position: (at, count) => `${count}개 중 ${at}`,
+  many: (count) => `${count}개 이상`,
+  older: '이전 결과(Enter)',
+  newer: '다음 결과(Shift+Enter)',
+  close: '닫기(Esc)',
+};
+
+export const searchMessages: Catalog<typeof searchEn> = { en: searchEn, ko: searchKo };

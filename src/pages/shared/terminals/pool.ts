@@ -4,6 +4,7 @@ import { provideTerminals } from '../state/actions';
 import { FIRST_TERMINAL } from '../state/engine';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
+import { guardControlW } from './close-guard';
 import { usedNumber } from './last-used';
 import { MachineTerminal } from './machine-terminal';
 import { screenOwner, screens } from './screens';
@@ -78,6 +79,7 @@ export function syncTerminals(): void {
     else if (now.view.machines === before.view.machines) return;
     for (const terminal of terminals.values()) terminal.connect();
   });
+  guardControlW();
   // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
   terminalOf(FIRST_TERMINAL.machine, 1);
   // The browser loads a Hangul face only when one of its characters is first drawn.

@@ -5,7 +5,7 @@ import type { TerminalReader } from '../../../shell/terminal';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
-import { isFromFile, isNewWorld, undoneStep } from '../state/entry';
+import { isFromFile, isNewWorld, redoneStep, undoneStep } from '../state/entry';
 import { useSession } from '../state/session';
 import { stepName } from '../state/step-name';
 import { OutputPacer } from './output-pacer';
@@ -22,11 +22,12 @@ const STEP_LENGTH_MAX = 120;
 
 function replacementNote(): string {
   const t = getMessages().terminal;
-  const step = undoneStep();
+  const step = undoneStep() ?? redoneStep();
   if (step === null) return isNewWorld() ? t.prepared : t.replaced;
   // A command may hold line ends and escape sequences, which must not reach the screen.
   const line = step.replace(/\p{Cc}+/gu, ' ');
-  return t.undone(stepName(step, t) ?? (line.length > STEP_LENGTH_MAX ? `${line.slice(0, STEP_LENGTH_MAX)}…` : line));
+  const note = redoneStep() === null ? t.undone : t.redone;
+  return note(stepName(step, t) ?? (line.length > STEP_LENGTH_MAX ? `${line.slice(0, STEP_LENGTH_MAX)}…` : line));
 }
 
 interface ShellEvents {
@@ -144,8 +145,10 @@ export class ShellConnection {
     this.#isHungUp = false;
     const isOpen = this.#id === FIRST_TERMINAL.id && (await takeFirstTerminal());
     const { columns, rows } = isOpen ? FIRST_TERMINAL : { columns: this.#xterm.cols, rows: this.#xterm.rows };
+    const opening = { terminal: this.#id, machine: this.#machine, columns, rows };
+    let isWatching: boolean;
     try {
-      if (!isOpen) await engine().ask('terminal.open', { terminal: this.#id, machine: this.#machine, columns, rows });
+      isWatching = !isOpen && (await engine().ask('terminal.open', opening));
     } catch {
       // The machine has stopped meanwhile, or the lab locks its terminal.
       this.#state = 'none';
@@ -155,7 +158,7 @@ export class ShellConnection {
     if (this.#isHungUp) return;
     this.#state = 'starting';
     if (this.#xterm.cols !== columns || this.#xterm.rows !== rows) this.#sendSize();
-    this.#promptTimeout = setTimeout(() => this.#becomeReady(), PROMPT_TIMEOUT_MS);
+    this.#promptTimeout = setTimeout(() => this.#becomeReady(), isWatching ? 0 : PROMPT_TIMEOUT_MS);
     this.#xterm.write('', () => this.#detectPrompt());
   }
 

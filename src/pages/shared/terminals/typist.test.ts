@@ -57,6 +57,19 @@ test('a prompt at which Enter was just pressed takes no command', () => {
   expect(sent).toEqual(['ssh node2\r']);
 });
 
+test('a command replaces a half-typed line and an earlier command, but nothing in an editor', () => {
+  const { typist, sent, press, show } = terminalShowing('shell');
+
+  press('pcs cluster se');
+  typist.type('date');
+  typist.type('uptime');
+  show('vi');
+  typist.type('text');
+  typist.typeNow();
+
+  expect(sent).toEqual(['pcs cluster se', '\x05\x15', 'date', '\x05\x15', 'uptime', 'text']);
+});
+
 test('a cancelled command is never typed', () => {
   const { typist, sent, show } = terminalShowing('command');
 
@@ -77,6 +90,7 @@ test.each([
     ['y', '\r'],
     ['y', '\r', 'date'],
   ],
+  [['pcs st'], ['pcs st', '\x05\x15', 'date']],
 ])('after the early keys %j, the shell gets %j', (keys, expected) => {
   const { typist, sent, press, show } = terminalShowing('command');
 

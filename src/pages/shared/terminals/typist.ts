@@ -2,7 +2,8 @@ import type { Terminal } from '@xterm/xterm';
 import { createStore } from 'zustand';
 import type { TerminalReader } from '../../../shell/terminal';
 
-const BACKSPACE = '\x7f';
+/** Ctrl+E and Ctrl+U. Ctrl+Y brings the line back. */
+const CLEAR_LINE = '\x05\x15';
 const ENTER = '\r';
 const INTERRUPT = '\x03';
 
@@ -24,9 +25,7 @@ export class Typist {
   readonly #xterm: Terminal;
   readonly #isReady: () => boolean;
   #reader: TerminalReader = null;
-  /** The next command replaces this one, or the two would run as one line. */
-  #untouched = '';
-  /** The user has begun a line, which the next Enter ends. */
+  /** A line has been begun, which the next Enter ends. */
   #hasTypedAhead = false;
   /** True for the input that it makes itself. */
   isTyping = false;
@@ -59,17 +58,17 @@ export class Typist {
     else this.update();
   }
 
-  /** Types the lines that wait into whatever reads next. */
+  /** Types the lines that wait into whatever reads next. They replace a line that was begun, or the two would run as one. */
   typeNow(): void {
     const { text } = this.state.getState();
     if (text === null) return;
 
     this.cancel();
     this.isTyping = true;
-    if (this.#untouched !== '') this.#xterm.input(BACKSPACE.repeat([...this.#untouched].length));
+    // In an editor, these keys would scroll or delete.
+    if (this.#hasTypedAhead && this.#xterm.buffer.active.type === 'normal') this.#xterm.input(CLEAR_LINE);
     this.#xterm.paste(text);
     this.isTyping = false;
-    this.#untouched = text;
   }
 
   cancel(): void {
@@ -99,18 +98,12 @@ export class Typist {
     this.update();
   }
 
-  /** Call when a new shell begins. */
-  forget(): void {
-    this.#untouched = '';
-  }
-
   /** Call on any input. Returns false for an Enter that is meant for the lines that wait, and must not be sent. */
   passes(data: string): boolean {
     const isForLines = data === ENTER && this.isWaiting && this.#reader === null && !this.#hasTypedAhead;
     if (isForLines || data === INTERRUPT) this.state.setState({ isEntered: isForLines });
     if (isForLines) return false;
 
-    this.forget();
     this.#hasTypedAhead = data !== INTERRUPT && !data.endsWith(ENTER);
     // The prompt on the screen no longer counts.
     if (data.includes(ENTER)) this.#reader = null;

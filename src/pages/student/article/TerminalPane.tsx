@@ -1,9 +1,9 @@
 import { lazy, Suspense, useDeferredValue, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
-import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { Icon } from '../../shared/ui/icons';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { UndoButtons } from '../bar/UndoButtons';
 import { closePane, startOver, usePane } from './chapter-terminal';
 import { articleMessages } from './messages';
 
@@ -21,7 +21,6 @@ export function TerminalPane({ onClose }: { onClose: () => void }) {
   const isOpen = useSession(({ view }) => pane.state === 'open' && view.labId === null);
   // React keeps a fallback for at least 300 ms. A deferred render waits for the download without showing one.
   const isClusterReady = useDeferredValue(isOpen, false);
-  const undoSteps = useSession(({ view }) => view.undo?.count ?? 0);
   const hasWork = useSession(({ view }) => view.hasWork);
   const name = useSession(({ view }) => view.cluster?.name);
   const [hasPicture, setHasPicture] = useState(innerHeight >= PICTURE_HEIGHT_MIN);
@@ -42,11 +41,7 @@ export function TerminalPane({ onClose }: { onClose: () => void }) {
           </button>
         )}
         <bdi className="article-pane-name">{isOpen && name && translate(name)}</bdi>
-        {isOpen && undoSteps > 0 && (
-          <button type="button" className="bar-button" onClick={act.undo}>
-            {undo.action}
-          </button>
-        )}
+        {isOpen && <UndoButtons />}
         {isOpen && hasWork && (
           <button type="button" className="bar-button" onClick={() => void startOver()}>
             {undo.reset}

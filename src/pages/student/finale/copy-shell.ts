@@ -5,9 +5,11 @@ import type { EngineNotice } from '../../../engine/protocol';
 import { getMessages } from '../../messages';
 import { engine } from '../../shared/state/engine';
 import { useSettings } from '../../shared/state/settings';
+import { isPasteKey } from '../../shared/terminals/paste-key';
 import { StickyControl } from '../../shared/terminals/sticky-control';
 import { TERMINAL_FONT, TERMINAL_THEME } from '../../shared/terminals/theme';
 import { Typist } from '../../shared/terminals/typist';
+import { forwardWebKitHangul } from '../../shared/terminals/webkit-hangul';
 import { askPlayback } from './ask';
 import { finaleMessages } from './messages';
 
@@ -46,8 +48,11 @@ export class CopyShell {
     xterm.textarea?.setAttribute('aria-label', getMessages().terminal.title(machine));
     // Copying, pasting and leaving the terminal by keyboard are left to the browser and the page.
     xterm.attachCustomKeyEventHandler(
-      ({ ctrlKey, key }) => !(ctrlKey && (key === 'v' || key === 'F6' || (key === 'c' && xterm.hasSelection()))),
+      (event) =>
+        !isPasteKey(event, xterm) &&
+        !(event.ctrlKey && (event.key === 'F6' || (event.key === 'c' && xterm.hasSelection()))),
     );
+    forwardWebKitHangul(xterm.element as HTMLElement, (keys) => xterm.input(keys));
     xterm.onData((data) => this.press(this.control.apply(data)));
     xterm.onResize(({ cols, rows }) => void askPlayback('resize', this.id, cols, rows));
     this.#stopListening = engine().listen((notice) => this.#receive(notice));
@@ -78,7 +83,6 @@ export class CopyShell {
   }
 
   #open(): void {
-    this.typist.forget();
     void askPlayback('open', this.id, this.#machine, this.#xterm.cols, this.#xterm.rows);
   }
 

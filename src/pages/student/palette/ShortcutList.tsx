@@ -1,5 +1,6 @@
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
+import { searchMessages } from '../../shared/terminals/messages';
 import { transferMessages } from '../../shared/transfer/messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { terminalCommands } from '../dock/terminals/commands';
@@ -23,11 +24,14 @@ export default function ShortcutList({ close }: { close: () => void }) {
     ['Esc', t.close],
     ['Ctrl+F6', t.leave],
     ['Ctrl+Shift+Z', t.undo],
+    ['Ctrl+Shift+Y', useMessages().undo.redo],
     ['Alt+P', t.pause],
     ['Alt+.', t.step],
     ['Ctrl+C', t.interrupt],
     ['Ctrl+Shift+C', t.copy],
     ['Ctrl+V · Shift+Insert', t.paste],
+    ['Ctrl+Shift+F', useMessages(searchMessages).title],
+    ['Alt+Backspace', t.eraseWord],
     ['Shift+F10', useMessages(transferMessages).menuKey],
   ];
   return (

@@ -66,6 +66,7 @@ function workspaceCommands(t: Messages, language: Language, view: PublicView): C
     ...inGroup(t.faults.menu, view.locked.includes('faults') ? [] : [...powerOn, ...faults]),
     ...inGroup(t.app.more, [
       { label: t.undo.action, keys: 'Ctrl+Shift+Z', run: act.undo },
+      { label: t.undo.redo, keys: 'Ctrl+Shift+Y', run: act.redo },
       { label: t.undo.reset, run: confirmReset },
       { label: t.dock.reset, run: resetLayout },
       { label: t.settings.export, run: () => void exportWorld() },

@@ -45,6 +45,7 @@ function actionOf(event: KeyboardEvent, handlers: ShortcutHandlers): (() => void
   if (usePage.getState().page !== null && !(inTerminal(target) && event.ctrlKey)) return null;
   if (event.ctrlKey && !event.altKey) {
     if (code === 'KeyZ' && event.shiftKey) return act.undo;
+    if (code === 'KeyY' && event.shiftKey) return act.redo;
     if (code === 'F6') return leaveTerminal;
   }
   if (event.altKey && !event.ctrlKey && !event.metaKey) {
