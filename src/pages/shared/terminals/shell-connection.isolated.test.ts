@@ -16,7 +16,7 @@ vi.mock('../state/session', () => ({ useSession: { getState: () => session } }))
 vi.mock('../state/activity', () => ({ onActivityEnd: () => {} }));
 vi.mock('../state/first-screen', () => ({}));
 vi.mock('../state/saving', () => ({}));
-vi.mock('./screens', () => ({ screens: { takeAdded: () => null, load: () => null } }));
+vi.mock('./screens', () => ({ screenOwner: () => 'lab', screens: { takeAdded: () => null, load: () => null } }));
 
 const terminal = 2;
 
