@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { readLabFiles } from '../../src/cli/labs';
+import { LAB_FORMAT } from '../../src/lab/format/highest-format';
 import type { Script } from '../../src/lab/format/model';
 import { readLab } from '../../src/lab/format/read-lab';
-import { LAB_FORMAT } from '../../src/lab/format/reading/old-defaults';
 import { grade } from '../../src/lab/grading/goals';
 import { settle } from '../../src/lab/grading/settle';
 import { play } from '../../src/lab/prover/play';

@@ -4,7 +4,7 @@ import { localGrader } from '../../src/cli/grade/graders';
 import type { LabFiles } from '../../src/lab/format/files';
 import { packZip } from '../../src/lab/format/pack';
 import { jsonLines, outputOf, temporaryFile } from '../cases/quorate';
-import { isLeftOpen } from './left-open';
+import { isLeftOpen } from './is-left-open';
 import { keepsGrade, type Paper } from './stored';
 
 interface Row {

@@ -9,7 +9,7 @@ import { exceeds, scaledTo } from '../../src/lab/grading/grade';
 import type { Score } from '../../src/lab/grading/score';
 import { type RecordedResult, readLines, recordedLabs, resultsFile } from '../../tools/evidence/files';
 import { SLOW } from './grading';
-import { isLeftOpen } from './left-open';
+import { isLeftOpen } from './is-left-open';
 
 const course = labCatalogue();
 const stage = courseStage();

@@ -5,9 +5,9 @@ import { action } from './action-schema';
 import type { behaviour, check, probe } from './check-schema';
 import { customersSchema } from './customers-schema';
 import { goal, hint } from './goal-schema';
+import { LAB_FORMAT } from './highest-format';
 import { LIMITS } from './limits';
 import { promise } from './promise-schema';
-import { LAB_FORMAT } from './reading/old-defaults';
 import {
   command,
   field,

@@ -18,11 +18,12 @@ const withoutComments = (text: string) => text.replace(/#.*/g, (comment) => ' '.
 
 /** Adds settings to a section of `resource`, unless it has them: the later ones counted. Undefined if it has no such section. */
 function withSettings(resource: string, section: string, settings: string): string | undefined {
-  const found = new RegExp(String.raw`\b${section}\s*\{([^}]*)`, 'd').exec(withoutComments(resource));
-  const [start] = found?.indices?.[1] ?? [];
+  const sections = withoutComments(resource).matchAll(/\b(\w+)\s*\{(?=([^}]*))/dg);
+  const found = [...sections].find(([, name]) => name === section);
+  const [start] = found?.indices?.[2] ?? [];
   if (start === undefined) return undefined;
 
-  const present = new Set(found?.[1]?.split(';').map((setting) => setting.trim().split(/\s/)[0]));
+  const present = new Set(found?.[2]?.split(';').map((setting) => setting.trim().split(/\s/)[0]));
   const missing = settings.split(/(?<=;) /).filter((setting) => !present.has(setting.split(' ')[0]));
   return resource.slice(0, start) + missing.map((setting) => ` ${setting}`).join('') + resource.slice(start);
 }

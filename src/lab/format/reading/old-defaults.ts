@@ -1,8 +1,6 @@
 /** A lab that states an old `format` was written for other defaults. The reader writes them out, so nothing else asks for the format. */
+import { LAB_FORMAT } from '../highest-format';
 import type { LabFile, TrialFile } from '../schema';
-
-/** The highest `format` and `grading` that any release has written. */
-export const LAB_FORMAT = 14;
 
 const LABELS_SINCE = 6;
 const STRICT_SINCE = 8;

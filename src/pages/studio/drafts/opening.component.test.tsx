@@ -1,6 +1,8 @@
+import { globSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
 import { act, render, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { storedWork, textOf } from '../../../../test/released/stored';
 import { comparedKey, newScenario, practiceCluster, withTests } from '../../../authoring/scenario/edit';
 import { filesOf } from '../../../authoring/scenario/files';
 import { NotebookService } from '../../../engine/notebook/service';
@@ -27,8 +29,20 @@ vi.mock('../scenario/TicketStep', () => ({ TicketStep: () => <p>ticket</p> }));
 
 followDraft();
 
-const DRAFTS = storedWork('draft').flatMap(({ name, folder, storage }) =>
-  (JSON.parse(textOf(folder, storage)).drafts as Draft[]).map((draft) => ({ name, draft })),
+function readJson(path: string) {
+  const bytes = readFileSync(path);
+  return JSON.parse((path.endsWith('.br') ? brotliDecompressSync(bytes) : bytes).toString());
+}
+
+/** The specimens that each release's handed.json lists as drafts. */
+const SPECIMENS = globSync('test/released/*/handed.json').flatMap((list) =>
+  (readJson(list) as { kind: string; name: string; storage: string }[])
+    .filter(({ kind }) => kind === 'draft')
+    .map(({ name, storage }) => ({ name: `${basename(dirname(list))} ${name}`, path: join(dirname(list), storage) })),
+);
+
+const DRAFTS = SPECIMENS.flatMap(({ name, path }) =>
+  (readJson(path).drafts as Draft[]).map((draft) => ({ name, draft })),
 );
 const NOTEBOOK = DRAFTS.find(({ name }) => name === '1.2.0 notebook')!.draft;
 

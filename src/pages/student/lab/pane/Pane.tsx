@@ -5,7 +5,7 @@ import { UnderTerminals } from '../../dock/UnderTerminals';
 import { focusColumn } from '../scrolling';
 import { paneMessages } from './messages';
 import { closePane, openPane, useIsPaneOpen, useOpenPane } from './open-pane';
-import './pane.css';
+import './lab-pane.css';
 
 interface Props {
   readonly id: string;

@@ -17,11 +17,11 @@ import { DatabaseSync } from 'node:sqlite';
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { damagedCopies } from '../../../test/damaged-copies';
-import type { ClassFile, Statement } from './class-file';
-import { ClassFileError } from './class-file-error';
-import { openClassFile, readClassFile } from './database';
-import { FORMAT, upgradeClass } from './schema';
+import type { ClassFile, Statement } from '../../../src/classroom/server/class-file';
+import { ClassFileError } from '../../../src/classroom/server/class-file-error';
+import { openClassFile, readClassFile } from '../../../src/classroom/server/database';
+import { FORMAT, upgradeClass } from '../../../src/classroom/server/schema';
+import { damagedCopies } from '../../damaged-copies';
 
 let folder = '';
 beforeEach(() => {
