@@ -1,5 +1,6 @@
 /** A lab that states an old `format` was written for other defaults. The reader writes them out, so nothing else asks for the format. */
-import { LAB_FORMAT } from '../highest-format';
+// With its extension, because the build's configuration imports this file.
+import { LAB_FORMAT } from '../highest-format.ts';
 import type { LabFile, TrialFile } from '../schema';
 
 const LABELS_SINCE = 6;
