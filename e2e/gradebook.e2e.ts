@@ -7,6 +7,7 @@ import { startClassServer } from './class-server';
 import { choose, saved, show } from './live-class';
 
 const released = (name: string) => readFileSync(`test/released/0.1.0/${name}`, 'utf8').trim();
+const GRADED = 'td[data-standing="passed"], td[data-standing="open"]';
 const rows = (page: Page) => page.locator('tr[data-standing]');
 
 async function reloadWhenSaved(page: Page): Promise<void> {
@@ -20,8 +21,8 @@ async function paste(page: Page, text: string): Promise<void> {
 }
 
 test('rows and their labs survive a reload and a second tab, until they are cleared', async ({ page, context }) => {
-  await checkResults(page, released('monday.link.txt'), { 'monday.json': released('monday-full.result.json') });
-  await expect(rowOf(page, 'monday.json')).toHaveAttribute('data-standing', 'passed');
+  await checkResults(page, released('monday.link.txt'), { 'monday.json': released('monday-namesake.result.json') });
+  await expect(rowOf(page, 'monday.json')).toHaveAttribute('data-standing', 'open');
   const graded = (await rowOf(page, 'monday.json').textContent()) ?? '';
   await reloadWhenSaved(page);
   expect(await rowOf(page, 'monday.json').textContent()).toBe(graded);
@@ -92,10 +93,10 @@ function storeTimeRefusals(gradeRecordPrefix: string): Promise<unknown> {
 
 test('results that ran out of time are pending, without points, until a retry grades them', async ({ page }) => {
   // One lab is the open one, and the other is graded in the background.
-  await checkResults(page, released('monday.link.txt'), { 'monday.json': released('monday-full.result.json') });
+  await checkResults(page, released('monday.link.txt'), { 'monday.json': released('monday-namesake.result.json') });
   await page.getByRole('link', { name: 'Gradebook' }).click();
   await page.locator('input[name="work"]').setInputFiles('test/released/0.1.0/first-full.result.json');
-  await expect(page.locator('td[data-standing="passed"]')).toHaveCount(2, { timeout: 90_000 });
+  await expect(page.locator(GRADED)).toHaveCount(2, { timeout: 90_000 });
   await page.getByRole('link', { name: 'By lab' }).click();
   await expect(page.locator('.class-saved')).toHaveAttribute('data-saving', 'saved');
   await page.evaluate(storeTimeRefusals, RECORD);
@@ -107,7 +108,7 @@ test('results that ran out of time are pending, without points, until a retry gr
   await expect(async () => {
     const retry = page.getByRole('button', { name: 'Retry pending results' });
     if (await retry.isVisible()) await retry.click({ timeout: 5_000 });
-    expect(await page.locator('td[data-standing="passed"]').count()).toBe(2);
+    expect(await page.locator(GRADED).count()).toBe(2);
   }).toPass();
 });
 

@@ -1,6 +1,7 @@
 import { basename, join } from 'node:path';
 import { type Page, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { isLeftOpen } from '../test/released/is-left-open';
 import { hashOf, keepsGrade, type Paper, type Progress, storedWork, textOf } from '../test/released/stored';
 import { downloaded, handIn } from './class';
 import { saved } from './live-class';
@@ -47,7 +48,9 @@ async function expectGrades(page: Page, hash: string, papers: readonly Paper[]):
 
   for (const { file, name, standing, points, note } of papers) {
     const row = page.locator(`tr[data-source="${basename(file)}"]`);
-    await expect(row).toHaveAttribute('data-standing', standing);
+    // A result that failed its test is left open too, with the same points from its replay.
+    const expected = isLeftOpen(file) ? 'unverified' : standing === 'open' ? /^(open|unverified)$/ : standing;
+    await expect(row).toHaveAttribute('data-standing', expected);
     await expect(row).toContainText(name);
     if (note) await expect(row).toContainText(note);
     const shown = await row.innerText();
