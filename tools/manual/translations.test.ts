@@ -35,6 +35,7 @@ test("the labels in the students' Korean guide are those of the page", () => {
       .filter((path) => /(?<!\.test)\.tsx?$/.test(path))
       .map((path) => `src/pages/${path}`),
     'src/explain/changes/messages.ts',
+    'src/lab/worlds/practice-clusters.ts',
     'content/course/contents.yaml',
     'labs/first-cluster/lab.yaml',
     'labs/break-fencing/lab.yaml',

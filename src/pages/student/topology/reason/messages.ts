@@ -91,7 +91,7 @@ const en = {
       'The fencing would count as a success, and another node would take over, while the first could still write. Details → Fencing shows the path.',
     'fence-path': 'Fencing works now, but another of its paths doesn’t. Details → Fencing shows where that one stops.',
     'fencing-failure': 'The record stays until pcs stonith history cleanup clears it.',
-    withheld: 'In this exercise, finding the cause is up to you.',
+    withheld: 'Here, finding the cause is up to you.',
   } satisfies Record<IssueWording, string>,
   meaning: {
     'orders-split':
@@ -197,7 +197,7 @@ const ko: typeof en = {
     'fence-path':
       '지금은 펜싱이 되지만 다른 경로 하나가 동작하지 않습니다. 자세히 → 펜싱에서 어디서 막히는지 볼 수 있습니다.',
     'fencing-failure': 'pcs stonith history cleanup으로 지울 때까지 기록이 남습니다.',
-    withheld: '이 과제에서는 원인을 직접 찾아야 합니다.',
+    withheld: '여기서는 원인을 직접 찾아야 합니다.',
   },
   meaning: {
     'orders-split': '양쪽이 각각 상대에게 없는 주문을 확정했습니다. 어느 사본을 남기든 다른 쪽의 주문은 유실됩니다.',
