@@ -14,7 +14,7 @@ import type { WorldStore } from './persistence/world-store';
 import type { AttemptPolicy } from './policy/attempt-policy';
 import type { ExplainerPort, SimulationFactory, SimulationPort } from './ports';
 import type { EngineNotice } from './protocol';
-import type { Shortfall } from './recheck/order';
+import type { Shortfall } from './recheck/finding';
 import type { Origin } from './replay/input-log';
 import type { SittingAccess } from './sittings/access';
 import type { Terminals } from './terminals/terminals';

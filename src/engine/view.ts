@@ -35,7 +35,7 @@ import type { Marks } from './persistence/marks';
 import type { LargeFile } from './persistence/world-size';
 import { type AttemptPolicy, SANDBOX_POLICY } from './policy/attempt-policy';
 import type { ExamFault, ExamResult, Hint, LabSummary } from './ports';
-import type { Shortfall } from './recheck/order';
+import type { Shortfall } from './recheck/finding';
 
 /** Simulated milliseconds per wall-clock millisecond; 0 is paused. */
 export type Speed = 0 | 0.25 | 1 | 10 | 60;

@@ -1,5 +1,6 @@
 import type { EngineNotice } from '../protocol';
-import type { Finding, Rechecker, RecheckOrder } from '../recheck/order';
+import type { Finding } from '../recheck/finding';
+import type { Rechecker, RecheckOrder } from '../recheck/order';
 import { connect } from '../rpc';
 import type { ExamWorker, WorkerCrash, WorkerPool } from './protocol';
 

@@ -2,7 +2,7 @@ import type { LabMode } from '../../lab/grading/display';
 import type { Score } from '../../lab/grading/score';
 import type { TileView } from '../../views/tiles/tile-view';
 import type { World } from '../../world/world';
-import type { RecheckRecord } from '../recheck/order';
+import type { RecheckRecord } from '../recheck/finding';
 
 /** A student's progress in one lab, shown in the lab list. */
 export interface Mark {

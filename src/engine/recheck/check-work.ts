@@ -13,7 +13,8 @@ import type { ExamResult } from '../ports';
 import { courseLabFiles } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
 import { onStart, ownStartOf } from '../revisions/own-start';
-import type { Finding, RecheckOrder } from './order';
+import type { Finding } from './finding';
+import type { RecheckOrder } from './order';
 
 /** Replays work in each form in which *Hand in* would try it. The first that earns its goals decides. */
 export async function checkWork(order: RecheckOrder, stage: Stage, newLimit = watchdog): Promise<Finding> {

@@ -4,7 +4,8 @@ import type { EngineContext } from '../context';
 import { isOutdated } from '../exam/tested-work';
 import { earlierAttemptId } from '../persistence/earlier-input';
 import { type Branch, isUntouched } from '../replay/input-log';
-import type { Rechecker, RecheckOrder, RecheckRecord, Shortfall } from './order';
+import type { RecheckRecord, Shortfall } from './finding';
+import type { Rechecker, RecheckOrder } from './order';
 
 const shortfallOf = (record: RecheckRecord | undefined): Shortfall | null =>
   !record || record.finding === 'verified' || record.finding === 'unknown' ? null : record.finding;

@@ -1,5 +1,5 @@
 import type { PracticeReason } from '../../../engine/protocol';
-import type { Shortfall } from '../../../engine/recheck/order';
+import type { Shortfall } from '../../../engine/recheck/finding';
 import type { Catalog } from '../../../text/translated';
 
 const en = {
