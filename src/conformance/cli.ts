@@ -9,7 +9,7 @@ import { ProcessTable } from '../shell/table';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import { sameText } from './pcs';
-import { programOf, recordingPrograms, recordingWorld } from './pcs-world';
+import { programOf, recordingPrograms, recordingWorld, withDebianDefaults } from './pcs-world';
 import { readJsonLines } from './recording';
 
 export interface CliFailure {
@@ -131,7 +131,7 @@ async function replay(record: CliRecord, blobs: Blobs, tools?: ToolSetName): Pro
   const program = await programOf(record.argv[0] ?? '');
   if (!program) return fail(['missing'], `there is no ${record.argv[0]}`);
   const programs = await recordingPrograms();
-  const world = recordingWorld(programs, tools);
+  const world = withDebianDefaults(recordingWorld(programs, tools));
   prepare(world, record, blobs);
   const runtime = new Runtime(new Kernel(world, {}));
   const table = new ProcessTable(runtime, programs);

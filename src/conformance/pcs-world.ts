@@ -62,6 +62,16 @@ export function recordingWorld(table: ProgramTable, tools?: ToolSetName): World 
   return world;
 }
 
+/**
+ * The recordings' machine ran Debian, whose Pacemaker lacks CentOS's defaults, such as its stickiness. The test world has
+ * CentOS's files, in which agents find their servers, so only commands that run no agent get this.
+ */
+export function withDebianDefaults(world: World): World {
+  const { node1 } = world.machines;
+  if (node1) world.machines.node1 = { ...node1, distribution: 'debian-12' };
+  return world;
+}
+
 /** The program of a name, loaded; undefined where the simulator has none. */
 export async function programOf(name: string): Promise<Program | undefined> {
   const programs = await recordingPrograms();

@@ -14,7 +14,7 @@ import type { World } from '../world/world';
 import type { Element } from '../world/xml';
 import { parseXml } from '../xml/parse';
 import { mockAgents, recordedAgents, simulatedAgents } from './pcs-agents';
-import { programOf, recordingPrograms, recordingWorld } from './pcs-world';
+import { programOf, recordingPrograms, recordingWorld, withDebianDefaults } from './pcs-world';
 import { readJsonLines } from './recording';
 
 export interface PcsConformanceOptions {
@@ -176,6 +176,7 @@ export async function replay(
   const pcs = pcsProgram(settingsOf(record, agents));
   const programs = await recordingPrograms();
   const world = recordingWorld({ ...programs, pcs }, tools);
+  if (record.argv.includes('property')) withDebianDefaults(world);
   prepare(world, record, blobs);
   const runtime = new Runtime(new Kernel(world, {}));
   const table = new ProcessTable(runtime, { ...programs, pcs });
