@@ -1,9 +1,7 @@
 import type { FaultRequest, PowerAction, Requests } from '../../../engine/protocol';
 import type { Speed } from '../../../engine/view';
-import { SITTING_NOT_COPIED } from '../../../lab/format/sitting-key';
 import type { Translated } from '../../../text/translated';
 import { getMessages } from '../../messages';
-import { InaccessibleFileError } from '../files/read-file';
 import type { MachineTerminal, TypingOptions } from '../terminals/machine-terminal';
 import { engine } from './engine';
 import { prepareWorld, redoStep, undoStep } from './entry';
@@ -11,18 +9,10 @@ import { requestPrediction } from './predictions';
 import { editorTexts } from './saving';
 import { sessionActions, useSession } from './session';
 import { useSettings } from './settings';
+import { showError } from './show-error';
 import { chosenTools } from './tool-choice';
 
-/** Shows an error in the error dialog. */
-export function showError(error: unknown): void {
-  if (error instanceof InaccessibleFileError) {
-    sessionActions.showTrouble({ kind: 'import', defect: 'inaccessible', message: '', detail: error.path });
-    return;
-  }
-  const message = error instanceof Error ? error.message : String(error);
-  if (message === SITTING_NOT_COPIED) sessionActions.showNotice(getMessages().app.sittingNotCopied);
-  else sessionActions.showTrouble({ kind: 'failure', message, detail: '' });
-}
+export { showError };
 
 /** Injects a fault immediately. Resolves to whether the engine accepted it. */
 const inject = async (request: FaultRequest) => (await engine().ask('fault', request).catch(showError)) === null;

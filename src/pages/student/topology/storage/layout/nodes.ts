@@ -7,7 +7,7 @@ import { roomForName } from '../../layout/name-width';
 import { serviceNames } from '../../layout/pills';
 import type { Equipment } from '../../scene/equipment';
 import type { StorageScene } from '../scene/scene';
-import { isUser } from '../scene/stacks';
+import { isUser } from '../scene/layer-kinds';
 import { widthFor } from './label-room';
 
 const CARD = { min: 78, max: 180, folded: 28 } as const;

@@ -4,7 +4,7 @@ import type { StackLayer } from '../../../../../views/storage/storage-view';
 import { PADDING, type Range, type Unit } from '../../layout/arrangement';
 import { type Box, bottomOf, centreOf, grown } from '../../layout/geometry';
 import type { DiskArray, StorageScene } from '../scene/scene';
-import { isUser } from '../scene/stacks';
+import { isUser } from '../scene/layer-kinds';
 import { isGuarded, placeArray, placeWays } from './arrays';
 import { bandRanges, diskHeight, placeContents, placeDisks, storeOf } from './disks';
 import { placeDoors, placeFooter } from './doors';

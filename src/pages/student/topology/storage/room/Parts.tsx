@@ -10,7 +10,7 @@ import { roundedPath } from '../../layout/geometry';
 import { factsOf } from '../facts/facts';
 import { factMessages } from '../facts/messages';
 import type { Part } from '../layout/parts';
-import { isUser } from '../scene/stacks';
+import { isUser } from '../scene/layer-kinds';
 import { labelOf } from './labels';
 
 /** A narrower partition has no room for its number. */

@@ -2,7 +2,7 @@
 import type { PublicView } from '../../../../../engine/view';
 import type { Area, DiskContents } from '../../../../../views/storage/storage-view';
 import { isInDanger } from '../../scene/stores';
-import { isTroubled, isUser } from './stacks';
+import { isTroubled, isUser } from './layer-kinds';
 
 /** More disks of one volume group than this don't fit side by side. */
 const OPEN_MAX = 2;

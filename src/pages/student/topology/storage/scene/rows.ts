@@ -9,7 +9,8 @@ import { shownChips } from '../../scene/services';
 import { isInDanger } from '../../scene/stores';
 import { isStorageLab } from '../../statements/storage-steps';
 import type { StorageScene } from './scene';
-import { isTroubled, isUser, stackOf } from './stacks';
+import { isTroubled, isUser } from './layer-kinds';
+import { stackOf } from './stacks';
 
 export interface Service {
   readonly chip: Chip;

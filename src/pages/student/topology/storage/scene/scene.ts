@@ -12,7 +12,7 @@ import { equipmentIn, type Scene } from '../../scene/scene';
 import { isInDanger } from '../../scene/stores';
 import { type Connection, connectionsOf, unknownConnection } from './connections';
 import { openDisksOf } from './open-disks';
-import { isUser } from './stacks';
+import { isUser } from './layer-kinds';
 
 export interface Disk extends DiskContents {
   readonly view: DiskView;

@@ -1,15 +1,9 @@
 /** Sorts a machine's layers into the rows of its stack. */
 import type { PublicView } from '../../../../../engine/view';
 import type { Area, StackLayer } from '../../../../../views/storage/storage-view';
+import { isUser } from './layer-kinds';
 import type { StorageScene } from './scene';
 
-const USERS: readonly StackLayer['kind'][] = ['mount', 'guest', 'export'];
-
-export const isUser = ({ kind }: StackLayer): boolean => USERS.includes(kind);
-
-/** A volume that is inactive or another machine's is how a cluster keeps it. */
-export const isTroubled = ({ obstacle }: StackLayer): boolean =>
-  obstacle !== undefined && obstacle !== 'inactive' && obstacle !== 'foreign';
 
 /** From the bottom up. Each layer lies one row above the highest that it rests on. */
 export function rowsOf(layers: readonly StackLayer[]): StackLayer[][] {
