@@ -6,8 +6,8 @@ import { clamp, sum } from '../../layout/geometry';
 import { roomForName } from '../../layout/name-width';
 import { serviceNames } from '../../layout/pills';
 import type { Equipment } from '../../scene/equipment';
-import type { StorageScene } from '../scene/scene';
 import { isUser } from '../scene/layer-kinds';
+import type { StorageScene } from '../scene/scene';
 import { widthFor } from './label-room';
 
 const CARD = { min: 78, max: 180, folded: 28 } as const;

@@ -8,8 +8,8 @@ import type { Equipment } from '../../scene/equipment';
 import { shownChips } from '../../scene/services';
 import { isInDanger } from '../../scene/stores';
 import { isStorageLab } from '../../statements/storage-steps';
-import type { StorageScene } from './scene';
 import { isTroubled, isUser } from './layer-kinds';
+import type { StorageScene } from './scene';
 import { stackOf } from './stacks';
 
 export interface Service {

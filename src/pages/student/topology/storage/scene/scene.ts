@@ -11,8 +11,8 @@ import { networksOf } from '../../scene/networks';
 import { equipmentIn, type Scene } from '../../scene/scene';
 import { isInDanger } from '../../scene/stores';
 import { type Connection, connectionsOf, unknownConnection } from './connections';
-import { openDisksOf } from './open-disks';
 import { isUser } from './layer-kinds';
+import { openDisksOf } from './open-disks';
 
 export interface Disk extends DiskContents {
   readonly view: DiskView;

@@ -4,7 +4,6 @@ import type { Area, StackLayer } from '../../../../../views/storage/storage-view
 import { isUser } from './layer-kinds';
 import type { StorageScene } from './scene';
 
-
 /** From the bottom up. Each layer lies one row above the highest that it rests on. */
 export function rowsOf(layers: readonly StackLayer[]): StackLayer[][] {
   const lowerOf = ({ below }: StackLayer) => layers.filter(({ id }) => below.includes(id));
