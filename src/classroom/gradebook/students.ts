@@ -119,6 +119,9 @@ export function listedNames(students: readonly Student[]): Map<string, string> {
   );
 }
 
+/** A result that is left open still shows whose run it is, if it replays. */
+const replayOf = ({ verified, recorded }: Submission) => verified ?? recorded?.replayed;
+
 function sendersOf(submissions: readonly Submission[], entries: Entries, kept: readonly Person[]): Person[] {
   const people = new Map<string, Person>();
   const personOf = ({ name, sender }: { name: string; sender?: string }, runId?: string | null) => {
@@ -129,7 +132,7 @@ function sendersOf(submissions: readonly Submission[], entries: Entries, kept: r
     return person;
   };
   for (const member of membersIn(entries)) personOf(member);
-  for (const each of submissions) if (each.label) personOf(each.label, each.verified?.runId).submissions.push(each);
+  for (const each of submissions) if (each.label) personOf(each.label, replayOf(each)?.runId).submissions.push(each);
   for (const person of kept) if (!people.has(person.key)) people.set(person.key, person);
   return [...people.values()].sort((a, b) => a.key.localeCompare(b.key, 'ko', { numeric: true }));
 }
@@ -154,10 +157,11 @@ export function rosterIndex(people: readonly Person[]): (name: string) => Person
 function mayDiffer(a: Person, b: Person): boolean {
   if (a.sender !== undefined && a.sender === b.sender) return false;
   if (isMember(a) && isMember(b)) return true;
-  const isSameRun = a.submissions.flatMap(({ label, verified }) =>
-    b.submissions.flatMap((other) =>
-      verified && other.verified && other.label?.lab === label?.lab ? verified.runId === other.verified.runId : [],
-    ),
+  const isSameRun = a.submissions.flatMap((one) =>
+    b.submissions.flatMap((other) => {
+      const [first, second] = [replayOf(one), replayOf(other)];
+      return first && second && other.label?.lab === one.label?.lab ? first.runId === second.runId : [];
+    }),
   );
   return isSameRun.length > 0 && !isSameRun.includes(true);
 }
