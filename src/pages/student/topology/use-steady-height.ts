@@ -6,7 +6,7 @@ const RESERVE = 56;
 const RESERVE_FROM = 500;
 const UNUSED_MAX = 96;
 
-const withReserve = (height: number) => Math.max(Math.min(height, RESERVE_FROM), height - RESERVE);
+export const withReserve = (height: number): number => Math.max(Math.min(height, RESERVE_FROM), height - RESERVE);
 
 /** The height to lay out for. Notes come and go around the drawing, and the machines shouldn't move with each. */
 export function useSteadyHeight(height: number): number {

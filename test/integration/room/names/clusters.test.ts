@@ -7,7 +7,7 @@ import { after, viewOf } from '../storage/play-lab';
 import { CLUSTERS, clusterView } from './views';
 import { cutNames, faultsOfPicture, missingGroups, pictureIn } from './whole';
 
-const PROJECTOR = { width: 430, height: 560 };
+const PROJECTOR = { width: 430, height: 560, boxHeight: 560 };
 
 const courseAfter = async (script: string) => viewOf(await after(await startWorld('after-apache', 1), script));
 
@@ -29,7 +29,7 @@ test.for([
 
 test('four machines side by side in a narrow panel would cut the course’s names', async () => {
   const view = await clusterView('apache');
-  const picture = choosePicture(view, { ...PROJECTOR, boxHeight: 560 }, {}, { layOut: layOutStorage, hasTable: true });
+  const picture = choosePicture(view, PROJECTOR, {}, { layOut: layOutStorage, hasTable: true });
 
   expect(cutNames(view, picture)).toEqual(expect.arrayContaining(['nfs_iscsi_group', '/var/www/html']));
   expect(missingGroups(view, picture, PROJECTOR)).toContain('ha_lvm_group on node2');
@@ -38,7 +38,7 @@ test('four machines side by side in a narrow panel would cut the course’s name
 test('machines are rows in a narrow panel, and stand side by side in a wide one', async () => {
   const view = await clusterView('apache');
 
-  expect([430, 1280].map((width) => pictureIn(view, { width, height: 560 }).layout.isRow)).toEqual([false, true]);
+  expect([430, 1280].map((width) => pictureIn(view, { ...PROJECTOR, width }).layout.isRow)).toEqual([false, true]);
 });
 
 test('a row has each service’s mount and client, and each disk its volume and its owner', async () => {
@@ -67,7 +67,7 @@ test('a stack opens for a selection, for a lab about storage and for a fault, an
   );
 
   expect(kindsIn(view)).toEqual(['mount']);
-  expect(kindsIn(view, choosePicture(view, { ...PROJECTOR, boxHeight: 560 }, {}, selection))).toEqual(open);
+  expect(kindsIn(view, choosePicture(view, PROJECTOR, {}, selection))).toEqual(open);
   expect(kindsIn({ ...view, labId: 'l', labs: [lab] })).toContain('device');
   expect(kindsIn(cutOff)).toContain('device');
 });

@@ -2,10 +2,14 @@
 import type { PublicView } from '../../../../src/engine/view';
 import { siteName } from '../../../../src/pages/shared/state/cluster';
 import { type Chip, hasMark } from '../../../../src/pages/student/topology/chips';
-import { type ChosenPicture, choosePicture } from '../../../../src/pages/student/topology/choose-picture';
+import {
+  type ChosenPicture,
+  choosePicture,
+  type PictureRoom,
+} from '../../../../src/pages/student/topology/choose-picture';
 import { chipLabel, diskName, machineLabel } from '../../../../src/pages/student/topology/labels';
 import type { Unit } from '../../../../src/pages/student/topology/layout/arrangement';
-import { bottomOf, rightOf, type Size, sum } from '../../../../src/pages/student/topology/layout/geometry';
+import { bottomOf, rightOf, sum } from '../../../../src/pages/student/topology/layout/geometry';
 import { unitOf } from '../../../../src/pages/student/topology/layout/layout';
 import { nameWidth } from '../../../../src/pages/student/topology/layout/name-width';
 import { linesFor } from '../../../../src/pages/student/topology/layout/pills';
@@ -15,24 +19,13 @@ import { nameOf } from '../../../../src/pages/student/topology/storage/layout/la
 import { layOutStorage } from '../../../../src/pages/student/topology/storage/layout/layout';
 import { isAboutStorage } from '../../../../src/pages/student/topology/storage/load';
 import { labelOf } from '../../../../src/pages/student/topology/storage/room/labels';
-
-/** The room that the drawing has below its headline and above the time controls. */
-export const PANELS: Readonly<Record<string, Size>> = {
-  'a lab at 1280×720': { width: 360, height: 500 },
-  'a lab at 1366×650': { width: 400, height: 440 },
-  'the Sandbox at 1280×720': { width: 430, height: 500 },
-};
+import { PANELS } from './panels';
 
 const NAME_MAX = 20;
 
 /** As the workspace draws it. */
-export const pictureIn = (view: PublicView, size: Size): ChosenPicture =>
-  choosePicture(
-    view,
-    { ...size, boxHeight: size.height },
-    {},
-    isAboutStorage(view, {}) ? { layOut: layOutStorage, mayScroll: true } : undefined,
-  );
+export const pictureIn = (view: PublicView, room: PictureRoom): ChosenPicture =>
+  choosePicture(view, room, {}, isAboutStorage(view, {}) ? { layOut: layOutStorage, mayScroll: true } : undefined);
 
 function pillWidth(chip: Chip, { scene, layout }: ChosenPicture): number {
   const isQuiet = isBackground(chip) && ['started', 'unpromoted'].includes(chip.state);
@@ -64,7 +57,7 @@ function holds(unit: Unit, chips: readonly Chip[], picture: ChosenPicture): bool
 }
 
 /** The running groups that are not drawn, or not in sight, with their whole names. */
-export function missingGroups(view: PublicView, picture: ChosenPicture, { height }: Size): string[] {
+export function missingGroups(view: PublicView, picture: ChosenPicture, { boxHeight }: PictureRoom): string[] {
   const { scene, layout } = picture;
   const groups = Object.values(view.resources).filter(({ parent, parts }) => parent === null && parts.length > 0);
 
@@ -75,7 +68,7 @@ export function missingGroups(view: PublicView, picture: ChosenPicture, { height
       const chip = chips.find(({ resource }) => resource.id === id);
       const kept = chips.filter(({ resource }, at) => at === 0 || groups.includes(resource));
       const isDrawn = unit && chip && chipLabel(chip, scene, layout) === chip.label && holds(unit, kept, picture);
-      return isDrawn && bottomOf(unit.box) * layout.scale <= height ? [] : `${id} on ${machine}`;
+      return isDrawn && bottomOf(unit.box) * layout.scale <= boxHeight ? [] : `${id} on ${machine}`;
     }),
   );
 }
@@ -109,10 +102,10 @@ export function cutNames(view: PublicView, picture: ChosenPicture): string[] {
 
 /** Empty if every panel shows what runs where, in whole names. */
 export const faultsOfPicture = (view: PublicView): string[] =>
-  Object.entries(PANELS).flatMap(([panel, size]) => {
-    const picture = pictureIn(view, size);
+  PANELS.flatMap(([panel, room]) => {
+    const picture = pictureIn(view, room);
     return [
-      ...missingGroups(view, picture, size).map((group) => `${panel}: ${group} is missing`),
+      ...missingGroups(view, picture, room).map((group) => `${panel}: ${group} is missing`),
       ...cutNames(view, picture).map((name) => `${panel}: ${name} is cut`),
     ];
   });
