@@ -13,7 +13,7 @@ import type { Correction, Failure, KeyboardHint, Success } from '../../../shell/
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { useLocked } from '../state/locks';
-import { useSession } from '../state/session';
+import { useOwnView } from '../state/own-view';
 import { useTransfer } from '../transfer/state';
 import { useUsedNumber } from './last-used';
 import { keyboardMessages } from './messages';
@@ -49,8 +49,7 @@ export function TerminalPanel({ machine, number = 1, visible, onOutcome, notices
   const keyboardHints = useMessages(keyboardMessages);
   const description = wayOut ?? t.terminal.wayOut;
   const panel = useRef<HTMLDivElement>(null);
-  // What happens to a copy on the stage doesn't happen to this terminal's machine.
-  const power = useSession(({ view }) => (view.playback ? undefined : entryOf(view.machines, machine)?.power));
+  const power = useOwnView(({ machines }) => entryOf(machines, machine)?.power);
   const [pasting, setPasting] = useState<string | null>(null);
   const [offer, setOffer] = useState<Correction | KeyboardHint | null>(null);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);

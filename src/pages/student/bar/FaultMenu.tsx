@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useMessages } from '../../messages';
+import { useOwnView } from '../../shared/state/own-view';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { useIsFirstLook } from '../use-first-look';
@@ -7,7 +8,7 @@ import { useIsFirstLook } from '../use-first-look';
 /** Counts the active faults and calls `open` to show the fault panel, as does a fault that asks for a prediction. */
 export function FaultMenu({ open }: { open: () => void }) {
   const t = useMessages();
-  const faults = useSession((session) => session.view.repairs.length);
+  const faults = useOwnView(({ repairs }) => repairs.length);
   const isLocked = useSession(({ view: { locked } }) => locked.includes('faults') && locked.includes('stress'));
   const isFirstLook = useIsFirstLook();
   useEffect(

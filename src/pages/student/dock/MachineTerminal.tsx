@@ -5,6 +5,7 @@ import type { Failure, Success } from '../../../shell/tty';
 import { useMessages } from '../../messages';
 import { useErratum } from '../../shared/state/erratum';
 import { useLocked } from '../../shared/state/locks';
+import { useOwnView } from '../../shared/state/own-view';
 import { useSession } from '../../shared/state/session';
 import { useUsedNumber } from '../../shared/terminals/last-used';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
@@ -36,8 +37,7 @@ export function MachineTerminal({ machine, number = 1, visible, wayOut }: Props)
   const isUsed = useUsedNumber(machine) === number;
   const isActive = useSession(({ activeMachine }) => activeMachine === machine) && isUsed;
   const isErratumShown = useErratum(({ note }) => note !== null);
-  // What happens to a copy on the stage doesn't happen to this terminal's machine.
-  const fence = useSession(({ view }) => (view.playback ? undefined : entryOf(view.machines, machine)?.fence));
+  const fence = useOwnView(({ machines }) => entryOf(machines, machine)?.fence);
   // On a wide screen the picture beside the terminal says so.
   const isNarrow = useNarrow();
   const { hostLocked } = useMessages().terminal;

@@ -1,6 +1,6 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { useSession } from '../../shared/state/session';
+import { useOwnView } from '../../shared/state/own-view';
 import { activeFaultText } from './fault-text';
 import { faultMessages } from './messages';
 import './faults.css';
@@ -8,8 +8,8 @@ import './faults.css';
 /** The active faults, each with a button that clears it. */
 export function ActiveFaults({ title }: { title: string }) {
   const t = useMessages(faultMessages);
-  const repairs = useSession((session) => session.view.repairs);
-  const links = useSession((session) => session.view.faults);
+  const repairs = useOwnView((view) => view.repairs);
+  const links = useOwnView((view) => view.faults);
   if (repairs.length === 0) return null;
   return (
     <section className="fault-active" aria-label={title}>
