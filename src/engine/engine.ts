@@ -512,7 +512,7 @@ export class Engine implements EngineContext {
 
   recordExam(result: ExamResult, work = workStamp(this.persistence.checkpoints)): void {
     const stored = ({ evidence: _evidence, tried: _tried, ...fault }: ExamFault) => fault;
-    const { faults, unscored, settled: _settled, ...rest } = result;
+    const { faults, unscored, ...rest } = result;
 
     this.persistence.setExam({
       ...rest,

@@ -150,7 +150,7 @@ export interface ExamResult {
   readonly work?: string;
   /** What the test's copy lacked. It isn't stored, because a reload ends that work too. */
   readonly untested?: readonly PendingWork[];
-  /** Absent if the cluster was at rest. It isn't stored: only the page that started the test waits for it. */
+  /** Absent if the cluster was at rest. The page waits for it, also after a reload. */
   readonly settled?: Settled;
 }
 

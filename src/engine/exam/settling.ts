@@ -4,7 +4,7 @@ import type { Millis } from '../../world/time';
 /** The test's copy once it had settled, which may be some time ahead of the student's own cluster. */
 export interface Settled {
   readonly now: Millis;
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly Pick<Verdict, 'goal' | 'verdict'>[];
 }
 
 /** Simulated time for the student's cluster to be graded once it has reached the copy's time. */

@@ -26,7 +26,7 @@ export async function examineNow(
 ): Promise<ExamResult & { readonly settled: Settled }> {
   const examined = await settledWorld(lab, world);
   const verdicts = await grade(lab, examined);
-  const settled = { now: examined.now, verdicts };
+  const settled = { now: examined.now, verdicts: verdicts.map(({ goal, verdict }) => ({ goal, verdict })) };
 
   if (unmetRequiredGoals(lab, verdicts).length > 0) {
     if (!triesUnfinishedWork) return { passed: false, faults: [], settled };

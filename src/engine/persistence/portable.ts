@@ -49,6 +49,7 @@ const test = z.looseObject({
   passed: z.boolean(),
   faults: trials,
   unscored: z.optional(trials),
+  settled: z.optional(z.object({ now: z.number(), verdicts: z.array(z.object({ goal: z.string() })) })),
   tiles: z.optional(z.array(z.extend(tile, { trials: ids, failures: ids }))),
 });
 

@@ -182,10 +182,12 @@ test('a lab that asks for a count shows its orders once that is answered', async
 test('an engine without workers opens a lab’s disasters one at a time', async () => {
   const { engine } = await paused('drbd', { lab: 'keep-shop-open' });
   await engine.labLoaded();
-  const { faults, tiles = [] } = await engine.exam();
+  const { faults, tiles = [], settled } = await engine.exam();
 
   expect(faults.map(({ id }) => id)).toEqual(['web-crash']);
   expect(tiles.slice(0, 2).map(({ state }) => state)).toEqual(['failed', 'locked']);
+  // The page waits for it after a reload too.
+  expect(engine.persistence.exam?.settled?.now).toBe(settled!.now);
 });
 
 test('a test that a challenge refuses leaves the tiles of the last one', async () => {

@@ -2,6 +2,7 @@ import { lazy, Suspense, useEffect, useLayoutEffect, useRef } from 'react';
 import type { LabView } from '../../../engine/view';
 import { useSession } from '../../shared/state/session';
 import { Standing } from '../classroom/Standing';
+import { useResumedSettling } from './exam';
 import { mayHaveResult } from './goal-state';
 import { LabText } from './LabText';
 import { announceResult, useShowsResult } from './result-view';
@@ -33,6 +34,7 @@ export function Lab({ lab }: { lab: LabView }) {
     if (!needsResult) announceResult(undefined);
   }, [needsResult]);
 
+  useResumedSettling(lab.exam);
   useFocusOnSwitch(showsResult);
   useRecordPractice(lab.id);
 

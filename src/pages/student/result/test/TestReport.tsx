@@ -27,7 +27,7 @@ export function TestReport({ lab, test, opensAtOnce, ...help }: Props) {
   // During playback the view has the test's own faults.
   const isBroken = useSession(({ view }) => view.playback === null && view.repairs.length > 0);
 
-  if (test.state === 'running') return <Progress hasTiles={test.tiles.length > 0} />;
+  if (test.state === 'running') return <Progress hasTiles={test.tiles.length > 0} isSettling={test.isSettling} />;
   if (test.state === 'failed')
     return (
       <p className="exam-failed" role="alert">
@@ -54,7 +54,7 @@ export function TestReport({ lab, test, opensAtOnce, ...help }: Props) {
   );
 }
 
-function Progress({ hasTiles }: { hasTiles: boolean }) {
+function Progress({ hasTiles, isSettling }: { hasTiles: boolean; isSettling?: boolean }) {
   const t = useMessages(resultMessages);
   const { testExplained } = useMessages(labMessages);
 
@@ -63,9 +63,12 @@ function Progress({ hasTiles }: { hasTiles: boolean }) {
       <progress aria-label={t.testing} />
       <SettlingNote />
       {!hasTiles && <p>{testExplained}</p>}
-      <button type="button" className="button" onClick={cancelExam}>
-        {t.cancelExam}
-      </button>
+      {/* By then the result is stored, and there is nothing left to cancel. */}
+      {!isSettling && (
+        <button type="button" className="button" onClick={cancelExam}>
+          {t.cancelExam}
+        </button>
+      )}
     </>
   );
 }
