@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { isErratum, isKind, isSyntaxNote } from '../../../course/errata/erratum';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
@@ -6,8 +6,8 @@ import { act } from '../../shared/state/actions';
 import { closeErratum, useErratum } from '../../shared/state/erratum';
 import { useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
-import { usePresenting } from '../classroom/presenting';
-import { paneMessages } from '../lab/pane/messages';
+import { RevealButton } from '../classroom/RevealButton';
+import { useReveal } from '../classroom/use-reveal';
 import { fixSteps } from './fix-steps';
 import { errataMessages } from './messages';
 import { Reason } from './Reason';
@@ -20,10 +20,7 @@ export default function ErratumNote({ machine }: { machine: string }) {
   const translate = useTranslate();
   const present = useSession(({ view }) => view.machines);
   const { note } = useErratum();
-  const { reveal } = useMessages(paneMessages);
-  const [revealed, setRevealed] = useState<typeof note>(null);
-  // A lecturer asks the room first.
-  const isHeldBack = usePresenting() && revealed !== note;
+  const { isHeldBack, reveal } = useReveal(note);
   // A longer correction has to outlast its own commands.
   const endsWithNextCommand = note !== null && note.fix.length <= 1;
   useEffect(() => {
@@ -48,22 +45,14 @@ export default function ErratumNote({ machine }: { machine: string }) {
   const erratumTitle = slide ? t.title : t.kindTitle;
   const title = isSyntaxNote(note) ? t.syntaxTitle : erratumTitle;
   return (
-    <section className="erratum-note" aria-label={title} data-erratum={note.id}>
+    <section className="erratum-note" tabIndex={-1} aria-label={title} data-erratum={note.id}>
       <header>
         <strong>{topic && !isHeldBack ? `${title}: ${translate(topic)}` : title}</strong>
         <button type="button" className="button" aria-label={slide ? t.close : t.closeNote} onClick={close}>
           ×
         </button>
       </header>
-      <div role="status">
-        {isHeldBack ? (
-          <button type="button" className="button" onClick={() => setRevealed(note)}>
-            {reveal}
-          </button>
-        ) : (
-          <Reason note={note} />
-        )}
-      </div>
+      <div role="status">{isHeldBack ? <RevealButton onReveal={reveal} /> : <Reason note={note} />}</div>
       {fixSteps(isHeldBack ? [] : note.fix).map(({ machines, command }) => (
         <div key={`${machines} ${command}`} className="erratum-step">
           {machines.map((target) => (

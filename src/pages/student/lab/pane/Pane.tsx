@@ -1,6 +1,7 @@
-import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import { useMessages } from '../../../messages';
-import { usePresenting } from '../../classroom/presenting';
+import { RevealButton } from '../../classroom/RevealButton';
+import { useReveal } from '../../classroom/use-reveal';
 import { UnderTerminals } from '../../dock/UnderTerminals';
 import { focusColumn } from '../scrolling';
 import { paneMessages } from './messages';
@@ -27,8 +28,7 @@ export function Pane({ id, ...props }: Props) {
 function Contents({ title, children }: Omit<Props, 'id'>) {
   const t = useMessages(paneMessages);
   const opening = useOpenPane();
-  const [revealed, setRevealed] = useState<typeof opening>();
-  const isHeldBack = usePresenting() && opening.opener === null && revealed !== opening;
+  const { isHeldBack, reveal } = useReveal(opening);
   const box = useRef<HTMLElement>(null);
 
   // A pane that comes by itself leaves the keyboard where the student is typing.
@@ -46,11 +46,6 @@ function Contents({ title, children }: Omit<Props, 'id'>) {
     if (event.key === 'Escape') close();
   };
 
-  const reveal = () => {
-    setRevealed(opening);
-    box.current?.focus();
-  };
-
   return (
     <section ref={box} className="help-pane" tabIndex={-1} aria-label={title} onKeyDown={closeOnEscape}>
       <header>
@@ -59,13 +54,7 @@ function Contents({ title, children }: Omit<Props, 'id'>) {
           ×
         </button>
       </header>
-      {isHeldBack ? (
-        <button type="button" className="button" onClick={reveal}>
-          {t.reveal}
-        </button>
-      ) : (
-        children
-      )}
+      {isHeldBack && !opening.opener ? <RevealButton onReveal={reveal} /> : children}
     </section>
   );
 }

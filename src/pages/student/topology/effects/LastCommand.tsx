@@ -1,9 +1,12 @@
 import { lazy, Suspense, useState } from 'react';
 import { useMessages } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
+import { RevealButton } from '../../classroom/RevealButton';
+import { useReveal } from '../../classroom/use-reveal';
 import styles from './effects.module.css';
 import { effectMessages } from './messages';
 import { EffectSentence, WrongMachine } from './Sentences';
+import { warnsOfCommand } from './warning';
 
 const CommandHistory = lazy(() => import('./CommandHistory'));
 
@@ -13,6 +16,8 @@ export default function LastCommand() {
   const command = useSession(({ view }) => view.lastCommand);
   const hasRefusals = useSession(({ view }) => view.refusals.length > 0);
   const faultLine = useSession(({ view }) => view.account?.fault?.facts.line);
+  const isWarning = useSession(({ view }) => warnsOfCommand(view));
+  const { isHeldBack, reveal } = useReveal(command?.id);
   const [isOpen, setOpen] = useState(false);
   if (!command) return null;
 
@@ -20,8 +25,16 @@ export default function LastCommand() {
   const isToldElsewhere = hasRefusals || command.line === faultLine;
   if (isToldElsewhere && !first && command.meantFor.length === 0) return null;
 
+  if (isWarning && isHeldBack)
+    return (
+      <section className={styles.strip} tabIndex={-1} aria-label={t.title}>
+        <code title={command.line}>{`${command.machine}# ${command.line}`}</code>
+        <RevealButton onReveal={reveal} />
+      </section>
+    );
+
   return (
-    <section className={styles.strip} aria-label={t.title}>
+    <section className={styles.strip} tabIndex={-1} aria-label={t.title}>
       {(command.isEarlier || (!first && command.hasChanged)) && (
         <code title={command.line}>{`${command.machine}# ${command.line}`}</code>
       )}

@@ -5,6 +5,8 @@ import type { AttemptKind } from '../../../../world/refusal';
 import { useMessages, useTranslate } from '../../../messages';
 import { useSession } from '../../../shared/state/session';
 import { InlineCode } from '../../../shared/ui/InlineCode';
+import { RevealButton } from '../../classroom/RevealButton';
+import { useReveal } from '../../classroom/use-reveal';
 import { Glyph } from '../Glyph';
 import type { StageLevel } from '../stage-level';
 import { subjectMessages } from './messages';
@@ -50,6 +52,7 @@ export default function Refusals({ stage, level, onShow }: RefusalsProps) {
   const newest = refusals[0] ? keyOf(refusals[0]) : '';
   const at = paged.newest === newest ? paged.at % refusals.length : 0;
   const refusal = refusals[at];
+  const { isHeldBack, reveal } = useReveal(newest);
 
   const isShown = refusal !== undefined;
   useEffect(() => {
@@ -61,11 +64,11 @@ export default function Refusals({ stage, level, onShow }: RefusalsProps) {
   const { title, stop, look, attempt } = refusal;
   const subject = stop.hop === 'link' ? 'hypervisor' : SUBJECTS[attempt];
   return (
-    <section className="refusal" aria-label={t.title} data-hop={stop.hop}>
+    <section className="refusal" tabIndex={-1} aria-label={t.title} data-hop={stop.hop}>
       <p className="refusal-title">
         <small>{t.title}</small> <strong>{translate(title)}</strong>
       </p>
-      <Path key={keyOf(refusal)} refusal={refusal} />
+      {isHeldBack ? <RevealButton onReveal={reveal} /> : <Path key={keyOf(refusal)} refusal={refusal} />}
       <div className="refusal-actions">
         {refusals.length > 1 && (
           <button
@@ -80,19 +83,21 @@ export default function Refusals({ stage, level, onShow }: RefusalsProps) {
           <Glyph name="cross" />
         </button>
       </div>
-      <p className="refusal-text" role="status">
-        <span>
-          <InlineCode text={translate(stop.text).replace(IQN, '`$1`')} />
-        </span>{' '}
-        <span className="refusal-look">
-          {t.look} <code>{`${look.machine}# ${look.command}`}</code>
-        </span>
-        {subject && subjectAt(level, subject) !== 'cluster' && stage.subject === 'cluster' && (
-          <button type="button" className="refusal-subject" onClick={() => chooseStage({ subject })}>
-            {show(subjects[subject])}
-          </button>
-        )}
-      </p>
+      {!isHeldBack && (
+        <p className="refusal-text" role="status">
+          <span>
+            <InlineCode text={translate(stop.text).replace(IQN, '`$1`')} />
+          </span>{' '}
+          <span className="refusal-look">
+            {t.look} <code>{`${look.machine}# ${look.command}`}</code>
+          </span>
+          {subject && subjectAt(level, subject) !== 'cluster' && stage.subject === 'cluster' && (
+            <button type="button" className="refusal-subject" onClick={() => chooseStage({ subject })}>
+              {show(subjects[subject])}
+            </button>
+          )}
+        </p>
+      )}
     </section>
   );
 }
