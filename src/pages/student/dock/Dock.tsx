@@ -5,9 +5,10 @@ import { afterPaint } from '../../shared/state/after-paint';
 import { useSession } from '../../shared/state/session';
 import { focusVisibleTerminal, terminalOf } from '../../shared/terminals/pool';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { useOpenPane } from '../lab/pane/open-pane';
 import { leaveReference } from '../reference/state';
 import { firstMachineOf } from './first-machine';
-import { isBrowserInFront, keepSizes, showPanel, toggleMaximized, useDock } from './layout';
+import { isBrowserInFront, isInSight, keepSizes, showPanel, toggleMaximized, useDock } from './layout';
 import { closeExtras } from './panels';
 import { type SideKind, SidePanel } from './SidePanel';
 import { TranslatedLayout } from './TranslatedLayout';
@@ -45,6 +46,10 @@ export function Dock() {
   useEffect(() => {
     onShowTerminal(revealMachine);
     onShowTopology(() => showPanel(TOPOLOGY));
+    // A hint or a finding opens under the terminals, which another panel may be covering.
+    return useOpenPane.subscribe(({ id }) => {
+      if (id !== null && !isInSight(TERMINALS)) showPanel(TERMINALS);
+    });
   }, []);
 
   /** Whether the user picked a terminal before the first lab loaded; null once it has loaded. */
