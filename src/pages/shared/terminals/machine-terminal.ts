@@ -15,7 +15,7 @@ import { hasKeptKeys, keepKey, keepKeysForCommand, takeKeptKeys } from './kept-k
 import { mayTakeKeptKeys } from './key-recipient';
 import { markUsed } from './last-used';
 import { isPasteKey } from './paste-key';
-import { withoutPrompts } from './pasted-prompts';
+import { machineInPrompt, withoutPrompts } from './pasted-prompts';
 import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
 import { StickyControl } from './sticky-control';
@@ -211,6 +211,8 @@ export class MachineTerminal {
     this.#shell.reopen();
     this.#mayRun = mayRun;
     this.#keysAfterText = '';
+    // The Enter that follows goes to the others too, and would run what was half typed there.
+    for (const other of this.group ?? []) if (other !== this) other.typist.eraseLine();
     this.typist.type(text.replace(/\n+$/, ''));
     this.#typePendingText();
     this.focus();
@@ -247,8 +249,19 @@ export class MachineTerminal {
   /** Each terminal that shares the keys gets the commands for its own machine. */
   #pasteCommands(block: string): void {
     this.xterm.scrollToBottom();
-    for (const terminal of this.group ?? [this])
-      terminal.#sendHere(PASTE_START + withoutPrompts(block, terminal.name.machine).replaceAll('\n', '\r') + PASTE_END);
+    const machines = this.group?.map(({ name }) => name.machine);
+    for (const terminal of this.group ?? [this]) {
+      const commands = withoutPrompts(block, terminal.#promptingMachine, machines);
+      terminal.#sendHere(PASTE_START + commands.replaceAll('\n', '\r') + PASTE_END);
+    }
+  }
+
+  /** After `ssh`, only the prompt tells which machine would run a command. */
+  get #promptingMachine(): string | undefined {
+    if (this.typist.isAtOwnPrompt) return this.name.machine;
+
+    const { active } = this.xterm.buffer;
+    return machineInPrompt(active.getLine(active.baseY + active.cursorY)?.translateToString() ?? '');
   }
 
   /** An editor turns on bracketed paste too. */

@@ -64,10 +64,19 @@ export class Typist {
     if (text === null) return;
 
     this.cancel();
+    this.eraseLine();
     this.isTyping = true;
-    // In an editor, these keys would scroll or delete.
-    if (this.#hasTypedAhead && this.#xterm.buffer.active.type === 'normal') this.#xterm.input(CLEAR_LINE);
     this.#xterm.paste(text);
+    this.isTyping = false;
+  }
+
+  /** Erases a line that was begun. */
+  eraseLine(): void {
+    // In an editor, these keys would scroll or delete.
+    if (!this.#hasTypedAhead || this.#xterm.buffer.active.type !== 'normal') return;
+
+    this.isTyping = true;
+    this.#xterm.input(CLEAR_LINE);
     this.isTyping = false;
   }
 

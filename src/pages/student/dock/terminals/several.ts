@@ -26,9 +26,6 @@ export const isAmongSeveral = (name: TerminalName): boolean => has(useSeveral.ge
 
 export const useIsAmongSeveral = (name: TerminalName): boolean => useSeveral(({ terminals }) => has(terminals, name));
 
-/** Goes to the end of the line and erases it. Ctrl+Y brings it back. */
-const ERASE_LINE = '\x05\x15';
-
 /** A watcher, an editor or a login to another machine must not get the keys, so its machine opens another terminal. */
 function idleTerminalOn(machine: string): TerminalName {
   const names = [{ machine, number: usedNumber(machine) }, ...terminalsOn(machine)];
@@ -42,7 +39,7 @@ export function startSeveral(machines: readonly string[]): void {
     terminal.reopen();
     // A half-typed line would make the same keys a different command there.
     terminal.cancelTyping();
-    if (terminal.typist.isAtOwnPrompt && terminal.hasUserInput) terminal.press(ERASE_LINE);
+    terminal.typist.eraseLine();
     terminal.group = group;
   }
   useSeveral.setState({ terminals, isChoosing: false, chosen: machines });
