@@ -9,11 +9,12 @@ import { followModesOfOtherTabs } from '../shared/state/lab-modes';
 import { followSaving, wouldLoseWork } from '../shared/state/saving';
 import { connectSession, sessionActions, useSession } from '../shared/state/session';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
-import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
+import { screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
 import { App } from './App';
 import { followFirstAddress, watchAddress } from './address';
 import { askForPersistence } from './backup/persistence';
 import { startOnFirstMachine } from './dock/first-machine';
+import { focusFrontTerminal } from './dock/terminals/focus';
 import { keepActivitiesInHistory } from './history-entry';
 import { keepOfflineCopy } from './offline/offline-copy';
 import { pageOf, usePage } from './pages';
@@ -61,7 +62,7 @@ export async function start(): Promise<void> {
   startOnFirstMachine();
   syncTerminals();
   // After a paint, because a new lab first brings its own terminal to the front.
-  keepStrayKeys(() => afterPaint(focusVisibleTerminal));
+  keepStrayKeys(() => afterPaint(focusFrontTerminal));
   enterFirstWorld(followFirstAddress).catch(showError);
   // Every listener is in place, so the engine's notices so far can be delivered.
   engine().begin();

@@ -8,6 +8,7 @@ import { existingTerminal } from '../../../shared/terminals/pool';
 import { type TerminalName, terminalKey } from '../../../shared/terminals/terminal-name';
 import { showPanel, toggleMaximized, useChoices } from '../layout';
 import { TERMINALS } from '../tabs';
+import { leaveForTerminal } from './focus';
 import { useKeptTerminals } from './kept';
 import { terminalsMessages } from './messages';
 import { addTerminal, terminalsOn } from './open';
@@ -19,16 +20,11 @@ import { isAmongSeveral } from './several';
 
 const model = () => usePanes.getState().model;
 
-/** The terminal that was used last. */
-export function activeTerminal(): TerminalName {
-  const machine = useSession.getState().activeMachine;
-  return { machine, number: usedNumber(machine) };
-}
-
 /** Brings the machine's terminal that was used last into sight. A copy that is being debugged has only the first. */
 export function revealMachine(machine: string): void {
   if (useSession.getState().view.playback?.isDebugging) markUsed({ machine, number: 1 });
   const name = { machine, number: usedNumber(machine) };
+  leaveForTerminal(name);
   showPanel(TERMINALS);
   // One of several is in sight already, and its tab would only cover another terminal.
   if (!isAmongSeveral(name)) selectTerminal(model(), name);

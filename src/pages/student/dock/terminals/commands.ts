@@ -2,7 +2,6 @@ import type { Language } from '../../../../text/translated';
 import type { TerminalName } from '../../../shared/terminals/terminal-name';
 import { useNarrow } from '../../../shared/ui/use-narrow';
 import {
-  activeTerminal,
   closeTerminal,
   isSplitOff,
   moveBack,
@@ -13,6 +12,7 @@ import {
   sharesPane,
   toggleFullTerminal,
 } from './actions';
+import { activeTerminal } from './focus';
 import { terminalsMessages } from './messages';
 import { toggleSeveral } from './toggle-several';
 
