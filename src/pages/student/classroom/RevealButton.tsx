@@ -1,7 +1,5 @@
-import type { Catalog } from '../../../text/translated';
 import { useMessages } from '../../messages';
-
-const revealMessages: Catalog<{ reveal: string }> = { en: { reveal: 'Reveal' }, ko: { reveal: '설명 공개' } };
+import { revealMessages } from './reveal-messages';
 
 /** It gives way to the explanation, so the keyboard goes to the section around it, which needs `tabIndex={-1}`. */
 export function RevealButton({ onReveal }: { onReveal: () => void }) {
