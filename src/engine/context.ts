@@ -36,6 +36,7 @@ export interface EngineContext {
     readonly loggedWithheld: Withheld | undefined;
     forbids(world: World): boolean;
     watch(): void;
+    logWithheld(): void;
     catchUp(): Promise<void>;
   };
   readonly recheck: { readonly notice: Shortfall | null };

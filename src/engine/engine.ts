@@ -1,10 +1,11 @@
 import { entryOf } from '../kernel/records';
 import { recordReached } from '../lab/grading/reached';
 import type { EditorText } from '../simulation/editor-texts';
-import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../simulation/locks';
+import { isLocked, LockedError, requireUnlocked } from '../simulation/locks';
 import type { Language } from '../text/translated';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
+import { Activity } from './activity';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
@@ -12,7 +13,6 @@ import { TaskRecorder } from './drills/task-recorder';
 import { Examiner, NO_WORKERS } from './exam/examiner';
 import type { WorkerPool } from './exam/protocol';
 import { workStamp } from './exam/tested-work';
-import { keepReplayCurrent } from './explain/keep-up';
 import type { TrialHost } from './feeds/health-trials';
 import { PlacementFeed } from './feeds/placement-feed';
 import { Projector } from './feeds/projector';
@@ -57,8 +57,8 @@ import { SittingAccess } from './sittings/access';
 import { installFirstWorld } from './startup';
 import { OutputGate } from './terminals/output-gate';
 import { Terminals } from './terminals/terminals';
+import { logIn, typeKeys } from './terminals/user-input';
 import type { TimelineBranch } from './timeline/branch';
-import { checkpointOnChange } from './timeline/command-steps';
 import { faultLabel, injectFault } from './timeline/fault-label';
 import { fork, look, redo, undo } from './timeline/time-travel';
 import { Timeline } from './timeline/timeline';
@@ -87,9 +87,6 @@ export interface EngineOptions {
   /** Without it, only *Hand in* replays stored work. */
   readonly rechecker?: Rechecker;
 }
-
-const activityOf = ({ lab, name }: World, cluster?: string): string =>
-  lab ? `lab ${lab.id} ${lab.seed ?? ''}` : (cluster ?? `world ${name}`);
 
 /**
  * Owns the current simulation and connects it to the run loop, terminals, timeline, open lab and persistence.
@@ -124,6 +121,7 @@ export class Engine implements EngineContext {
   explainer: ExplainerPort | undefined;
   readonly handOver: HandOver;
   readonly recheck: Recheck;
+  readonly #activity = new Activity();
   readonly #publisher: Publisher;
   readonly outputGate: OutputGate;
   readonly #taskRecorder: TaskRecorder;
@@ -147,9 +145,6 @@ export class Engine implements EngineContext {
   /** A replacement of the world that no request of the page waits for. */
   #expected: Promise<void> | undefined;
   #isStarted = false;
-  #activity: string | undefined;
-  /** Whether a line was entered since this activity was opened. Until then, no prompt needs to wait for a write. */
-  #hasInput = false;
 
   constructor(options: EngineOptions) {
     const { wallClock, emit, labs, store } = options;
@@ -168,7 +163,7 @@ export class Engine implements EngineContext {
     this.stage = new StageFeed(() => this.wake(), trialHost);
     this.outputGate = new OutputGate(
       emit,
-      () => (this.#hasInput ? this.persistence.autosave.secure() : null),
+      () => (this.#activity.hasInput ? this.persistence.autosave.secure() : null),
       () => this.wake(),
     );
     this.terminals = new Terminals((notice) => this.outputGate.send(notice));
@@ -303,11 +298,8 @@ export class Engine implements EngineContext {
     this.labSession.endPlayback();
     this.terminals.dropAll(why);
     if (!this.options.hasOneCluster) this.persistence.clusters.follow(world);
-    const activity = activityOf(world, this.persistence.clusters.open?.id);
-    const isNewActivity = activity !== this.#activity;
-    this.#activity = activity;
-    if (isNewActivity) this.options.emit({ kind: 'activity', id: activity });
-    if (isNewActivity) this.#hasInput = false;
+    const newActivity = this.#activity.enter(world, this.persistence.clusters.open?.id);
+    if (newActivity) this.options.emit({ kind: 'activity', id: newActivity });
     this.#simulation = factory.run(world, labHostOf(this));
     if (this.#simulation.processes) this.typedLines.watch(this.#simulation.processes);
     this.refusals.watch(this.#simulation.runtime);
@@ -323,7 +315,7 @@ export class Engine implements EngineContext {
     this.#labToLoad = id === this.labSession.lab?.id ? null : id;
     this.#publisher.restart();
     // A pause belongs to the activity in which it was chosen.
-    if (isNewActivity && this.loop.speed === 0) this.loop.setSpeed(1);
+    if (newActivity && this.loop.speed === 0) this.loop.setSpeed(1);
     this.loop.resetFastForward();
     this.loop.rebase();
   }
@@ -376,13 +368,7 @@ export class Engine implements EngineContext {
 
   /** Resolves to whether it goes on with a watcher. */
   openTerminal(terminal: number, machine: string, columns: number, rows: number): Promise<boolean> {
-    return this.act(() => {
-      if (entryOf(this.world.machines, machine)?.power !== 'running') throw new Error(`${machine} is not running`);
-      if (isTerminalLocked(this.world, machine)) throw new LockedError('host');
-      const isWatching = this.terminals.open(this.timeline.log, terminal, machine, columns, rows);
-      this.loop.allowLogin();
-      return isWatching;
-    });
+    return this.act(() => logIn(this, terminal, machine, columns, rows));
   }
 
   notice(notice: PageNotice): void {
@@ -555,24 +541,9 @@ export class Engine implements EngineContext {
 
   #input(terminal: number, data: string, stroke?: number): void {
     if (this.sittingAccess.isLocked) return;
-    this.#hasInput ||= /[\r\n]/.test(data);
-    // Terminals belong to the present, so typing returns to it.
-    if (this.timeline.shown || this.labSession.playback) this.show(null);
-    // These keys may arrive before the clock is next watched.
-    this.examClock.logWithheld();
-    if (this.terminals.beginsStep(terminal, data, stroke)) {
-      const { simulation, persistence, timeline, labSession } = this;
-      checkpointOnChange(simulation.runtime, persistence.checkpoints, timeline.log.moment, (change) => {
-        labSession.noteChange(change);
-        this.typedLines.noteChange(change);
-      });
-      this.loop.noteCommandStart();
-      keepReplayCurrent(this).catch((error) => this.reportFailure(error));
-    }
-    this.loop.resetFastForward();
-    this.labSession.postponeGrading();
+    this.#activity.noteKeys(data);
     this.#examiner?.noteKey();
-    this.terminals.input(terminal, data);
+    typeKeys(this, terminal, data, stroke);
   }
 
   #watchLatchedGoals(lab: string | null): void {
