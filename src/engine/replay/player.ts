@@ -242,6 +242,7 @@ export class Player {
 
   async #open(opening: OpenAction): Promise<void> {
     const { terminal, machine, columns, rows, resumption } = opening;
+    if (resumption?.watcher && isTerminalLocked(this.#world, machine)) throw new LockedError('host');
     // The page only opens terminals on running machines.
     const isRunning = () => entryOf(this.#world.machines, machine)?.power === 'running';
     if (this.#mayWait && !isRunning()) await this.clock.wait(PATIENCE_MS, isRunning);

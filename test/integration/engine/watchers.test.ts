@@ -102,6 +102,8 @@ test.each([
   'echo x >> /var/log/messages',
   'touch victim',
   'sync',
+  'rm -f .bash_history',
+  'dmesg -C',
   'pcs node standby node2',
   'pkill corosync',
   'ssh node2 pcs node standby node2',
@@ -112,8 +114,13 @@ test.each([
   await page.type(WATCHER, `watch 'test -f armed && ${change}'`);
   await page.enter('undo', null);
   const state = () => {
-    const { root, pacemaker } = page.engine.world.machines.node1!;
-    return [JSON.stringify(root).match(/"victim":\{.*?\}/)?.[0], pacemaker?.cib?.attributes.epoch];
+    const { root, pacemaker, log } = page.engine.world.machines.node1!;
+    return [
+      JSON.stringify(root).match(/"victim":\{.*?\}/)?.[0],
+      pacemaker?.cib?.attributes.epoch,
+      page.file('node1', '/root/.bash_history'),
+      log.some(({ cleared }) => cleared),
+    ];
   };
   const before = state();
 
