@@ -118,6 +118,17 @@ describe('at a shared computer', () => {
     await launch('A');
     expect(await handIn()).toMatchObject({ refused: null, score: { points: 1 } });
   });
+
+  test('what a learner has undone can be redone by them, and not by the next', async () => {
+    const { engine, launch, points, type } = await visit(OPEN, 'A');
+    await type('echo x > note');
+    await engine.undo();
+    await launch('B');
+    expect(await engine.redo()).toBeNull();
+    await launch('A');
+    await engine.redo();
+    expect(await points()).toBe(1);
+  });
 });
 
 test('a run from a link can’t be handed in, nor a fork of it, but one’s own work before it can', async () => {
@@ -169,6 +180,16 @@ describe('locks', () => {
       expect(await check(disguised, LOCKED)).toEqual({ refused: { reason: 'locked', about: lock } });
     },
   );
+
+  test('a result is refused if a watcher goes on in the locked terminal', async () => {
+    const { engine, type, result, check } = await visit(LOCKED);
+    const watcher = [{ argv: ['virsh', 'list'], env: {}, cwd: '/root' }];
+    const events = { output: () => {}, offer: () => {} };
+    await engine.act(() => engine.timeline.log.openTerminal('host', 80, 24, events, { cwd: '/root', watcher }));
+    await type('true');
+
+    expect(await check(await result())).toEqual({ refused: { reason: 'locked', about: 'host' } });
+  });
 
   test('a solution can’t use the locked terminal', async () => {
     const problems = await reviewLab({ ...LOCKED, 'solution.sh': 'host# virsh list\n' }, { find });

@@ -27,7 +27,7 @@ export async function changeLearner(engine: Engine, name: string, previous?: str
   const { world, start } = saved ? { world: saved.world } : await engine.startWorlds.of(lab, '', learner);
   const undo = saved?.undo ?? [];
   await engine.act(() => {
-    persistence.switchLab(slotOf(lab, owner), { undo, exam: saved?.exam ?? null, learner });
+    persistence.switchLab(slotOf(lab, owner), { undo, redo: saved?.redo, exam: saved?.exam ?? null, learner });
     engine.install(world, start ? { start } : saved?.moment ? { from: saved.moment } : { world }, 'lab');
     engine.timeline.restoreCheckpoints(undo, world);
   });

@@ -17,6 +17,7 @@ import { stageOf } from '../replay/stage';
 import { sharesStart } from '../revisions/legacy';
 import { moveRun } from '../revisions/move-run';
 import { ownStartOf } from '../revisions/own-start';
+import type { Checkpoint } from '../timeline/checkpoints';
 import { markWithTest } from './completion';
 import { compare, earlierAttempts, hasWork, isOwn, stateOf, workPrint } from './lab-work';
 
@@ -135,7 +136,7 @@ async function continued(engine: Engine, state: LabState, from: string, to: stri
   return { world: replayed.closed, moment: replayed.moment, undo: [], exam: null, learner: state.learner };
 }
 
-function renamed({ world, moment, undo, exam, learner }: LabState, key: string): LabState {
+function renamed({ world, moment, undo, redo, exam, learner }: LabState, key: string): LabState {
   const worldIn = (world: World): World => {
     const { lab } = world;
     return lab
@@ -153,10 +154,16 @@ function renamed({ world, moment, undo, exam, learner }: LabState, key: string):
     branches.set(moment.branch, branch);
     return { ...moment, branch };
   };
+  const stepIn = (step: Checkpoint): Checkpoint => ({
+    ...step,
+    world: worldIn(step.world),
+    moment: step.moment && momentIn(step.moment),
+  });
   return {
     world: worldIn(world),
     moment: moment && momentIn(moment),
-    undo: undo.map((step) => ({ ...step, world: worldIn(step.world), moment: step.moment && momentIn(step.moment) })),
+    undo: undo.map(stepIn),
+    redo: redo?.map(stepIn),
     exam,
     learner,
   };

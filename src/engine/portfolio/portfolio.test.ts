@@ -199,6 +199,18 @@ test('a corrected lab that a new tab opens first continues the stored work', asy
   expect(tab.notes()).toEqual(['one']);
 });
 
+test('what was undone can be redone in a lab whose text was corrected', async () => {
+  const { engine, labs, notes, work, grades } = await computer();
+  await work('monday', ['one']);
+  await work('monday', ['two']);
+  await engine.undo();
+
+  await labs.add({ files: { ...labOf('monday'), 'en.md': '# Corrected' }, student: 'Kim' });
+  const corrected = engine.lab;
+  await engine.redo();
+  expect([engine.lab, notes(), await grades()]).toEqual([corrected, ['one', 'two'], { monday: 2 }]);
+});
+
 test("work goes back and forth between a lab and 0.13.0's edition of it, whose start takes longer", async () => {
   const { work, notes } = await computer();
   const start = (times: number) => ({ 'before.sh': 'node1-2# sleep 1\n'.repeat(times) });
