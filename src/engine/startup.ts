@@ -1,3 +1,4 @@
+import { beginCluster } from './clusters/switching';
 import type { EngineContext } from './context';
 import { replaceWorld, seedOf, switchLab } from './labs/lab-switching';
 import type { LabPreview } from './labs/preview';
@@ -49,8 +50,9 @@ export async function installFirstWorld(
     // An embedded cluster may begin with a basic world such as `ready`, and a reset must return to it.
     if (first.world && !first.world.startsWith('after-')) engine.startWorlds.defaultWorld = first.world;
     const { world, start } = await engine.startWorlds.of(known, first.world, seedOf(student));
-    if (saved) await replaceWorld(engine, world, 'fresh', { start }, null);
-    else engine.install(world, { start });
+    if (!saved) engine.install(world, { start });
+    else if (world.lab) await replaceWorld(engine, world, 'fresh', { start }, null);
+    else await beginCluster(engine, { world, origin: { start } });
   }
   if (known !== null && 'start' in engine.timeline.log.branch.origin)
     engine.labSession.preview = (await preview?.(known))?.view;

@@ -1,5 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { record } from '../../kernel/history';
 import { readFileIfThere } from '../../machine/files';
+import type { World } from '../../world/world';
 import { inputOf, runOf } from '../class/run';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine, type EngineOptions } from '../engine';
@@ -8,7 +10,7 @@ import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import { sharedLock } from '../persistence/teststore';
-import type { WorldStore } from '../persistence/world-store';
+import type { StoredData, WorldStore } from '../persistence/world-store';
 import { collectWork } from '../portfolio/collect';
 import { type Portfolio, readPortfolio } from '../portfolio/file';
 import { mergeWork } from '../portfolio/merge';
@@ -330,4 +332,113 @@ test('a class server gets no cluster', async () => {
   const { bytes } = await collectWork(tab.labs, factory, { name: 'Kim' }, null, false);
 
   expect(readPortfolio(bytes)).toMatchObject({ clusters: [], backups: [] });
+});
+
+test('a checkpoint or a figure doesn’t open in a cluster whose work can still be redone', async () => {
+  const tab = await openTab();
+  const figure = { source: 'figure/1', name: { en: 'Figure', ko: 'Figure' }, world: await factory.fresh('bare', 1) };
+
+  for (const [open, name] of [
+    [() => tab.ask('chapter.open', { chapter: 'lvm' }), 'LVM'],
+    [() => tab.ask('figure.open', figure), 'Figure'],
+  ] as const) {
+    await open();
+    await tab.touch('one');
+    await tab.engine.undo();
+    await open();
+    expect(tab.names().slice(0, 2)).toEqual([`${name} (2)`, name]);
+
+    await tab.switchTo(name);
+    await tab.engine.redo();
+    expect(tab.files()).toEqual(['one']);
+  }
+});
+
+test.each(['undo', 'reset'] as const)('a backup has the first cluster’s work after %s', async (request) => {
+  const [school, home] = [await openTab(), await openTab()];
+  await school.touch('one');
+  await school.ask(request, null);
+
+  await mergeWork(home.labs, factory, await school.saveAll());
+  await home.ask(request === 'undo' ? 'redo' : 'undo', null);
+  expect(home.files()).toEqual(['one']);
+});
+
+test('a file’s undone work is restored although this browser has the rest', async () => {
+  const [school, home] = [await openTab(), await openTab()];
+  await school.touch('one');
+  await mergeWork(home.labs, factory, await school.saveAll());
+  await school.touch('two');
+  await school.ask('undo', null);
+  const file = await school.saveAll();
+
+  expect(await mergeWork(home.labs, factory, file)).toMatchObject([{ outcome: 'restored' }]);
+  expect(await mergeWork(home.labs, factory, file)).toMatchObject([{ outcome: 'known' }]);
+  await home.switchTo('My cluster (2)');
+  await home.ask('redo', null);
+  expect(home.files()).toEqual(['one', 'two']);
+});
+
+test('a file’s work is restored beside a cluster whose history no longer reaches back to it', async () => {
+  const [school, home] = [await openTab(), await openTab()];
+  await school.ask('import', { bytes: new Uint8Array(await school.ask('export', null)), name: 'monday' });
+  await mergeWork(home.labs, factory, await school.saveAll());
+  await school.touch('one');
+  await home.touch('two');
+  await home.engine.act(() => {
+    const { runtime } = home.engine.simulation;
+    runtime.transact((world) => {
+      for (let line = 0; line < 6_000; line++) record(world, 'command.typed', 'node1', { line: 'ls' });
+      world.now += 3_600_000;
+    });
+  });
+
+  expect(await mergeWork(home.labs, factory, await school.saveAll())).toMatchObject([{ outcome: 'restored' }]);
+  await home.switchTo('monday (2)');
+  expect(home.files()).toEqual(['one']);
+});
+
+test('a cluster that can’t be read keeps no other from being opened, deleted or backed up', async () => {
+  const store = memoryStore();
+  const first = await openTab(store);
+  await first.touch('one');
+  await first.ask('chapter.open', { chapter: 'lvm' });
+  await first.touch('two');
+  const damaged = first.openId();
+  await first.ask('chapter.open', { chapter: 'nfs' });
+  await first.engine.save();
+  const values: Partial<StoredData> = {};
+  values[`lab/${damaged}`] = { world: {} as World, release: '1.0.0', undo: [], exam: null };
+  await store.write(values);
+
+  const tab = await openTab(store);
+  const { omitted } = await collectWork(tab.labs, factory, { name: 'Kim' }, null);
+  expect(omitted).toEqual([{ lab: damaged, why: 'unreadable' }]);
+  await tab.ask('cluster.delete', { id: tab.openId() });
+  expect(tab.files()).toEqual(['one']);
+  await tab.ask('chapter.open', { chapter: 'lvm' });
+  expect(tab.names()).toEqual(['LVM (2)', 'My cluster', 'LVM']);
+});
+
+test('a learner keeps their clusters if the next one’s machines can’t be downloaded', async () => {
+  const tab = await openTab();
+  await tab.touch('one');
+  vi.spyOn(tab.engine.startWorlds, 'of').mockRejectedValueOnce(new Error('offline'));
+
+  await expect(tab.ask('portfolio', ['changeLearner', 1, 2, {}])).rejects.toThrow('offline');
+  expect([tab.names(), tab.files()]).toEqual([['My cluster'], ['one']]);
+});
+
+test('a link that asks for new machines leaves the open cluster as it is', async () => {
+  const store = memoryStore();
+  const first = await openTab(store);
+  await first.touch('one');
+  await first.ask('cluster.rename', { id: first.openId(), name: 'Monday' });
+  await first.engine.save();
+
+  const second = newTab(store);
+  await second.engine.start(null, true, { world: 'after-lvm' });
+  expect([second.names(), second.files()]).toEqual([['LVM', 'Monday'], []]);
+  await second.switchTo('Monday');
+  expect(second.files()).toEqual(['one']);
 });

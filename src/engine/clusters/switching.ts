@@ -2,9 +2,10 @@ import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import { replaceWorld } from '../labs/lab-switching';
 import type { LabState } from '../persistence/world-store';
-import { isUntouched, type Origin } from '../replay/input-log';
+import type { Origin } from '../replay/input-log';
 import type { TimelineBranch } from '../timeline/branch';
 import { type Cluster, type ClusterOrder, clusterId, isPlaceholder } from './cluster';
+import { hasChanges, isEmpty } from './contents';
 import { nameOfWorld } from './names';
 
 /** A world to begin with, and how a replay gets there. */
@@ -55,7 +56,7 @@ export async function leaveLab(engine: EngineContext): Promise<void> {
 }
 
 /** Without an order, the new cluster is a placeholder. */
-async function beginCluster(
+export async function beginCluster(
   engine: EngineContext,
   { world, origin = { world }, branch }: Beginning,
   order?: ClusterOrder,
@@ -63,6 +64,7 @@ async function beginCluster(
   const { persistence } = engine;
   const id = clusterId();
 
+  await persistence.restore(engine.lab);
   await engine.act(() => {
     persistence.switchLab(engine.lab, NO_WORK);
     persistence.clusters.add({ id, name: order?.name ?? nameOfWorld(world), source: order?.source });
@@ -71,13 +73,11 @@ async function beginCluster(
   });
 }
 
-/** Every command or fault that changes something is an undo step. A new start or tool set is one too, but isn't work. */
 async function isUnchanged({ persistence }: EngineContext, { id, isNamed }: Cluster): Promise<boolean> {
   if (isNamed) return false;
 
-  const isOpen = id === persistence.clusters.open?.id;
-  const steps = isOpen ? persistence.checkpoints.all : (await persistence.progress.find(id))?.undo;
-  return steps?.every(({ label }) => label === 'reset') ?? false;
+  const state = id === persistence.clusters.open?.id ? persistence.state : await persistence.progress.find(id);
+  return state !== null && !hasChanges(state);
 }
 
 async function clusterToResume(engine: EngineContext, { source, resumes }: ClusterOrder): Promise<Cluster | undefined> {
@@ -92,7 +92,7 @@ function adoptPlaceholder(engine: EngineContext, { source, name }: ClusterOrder,
   const { clusters } = engine.persistence;
   const { open } = clusters;
   const isSameStart = origin && 'start' in origin && origin.start.world === engine.world.name;
-  if (!open || !isPlaceholder(open) || !isSameStart || !isUntouched(engine.timeline.log.branch)) return false;
+  if (!open || !isPlaceholder(open) || !isSameStart || !isEmpty(engine.persistence.state)) return false;
 
   clusters.update({ ...open, source, name: name ?? open.name });
   engine.wake();

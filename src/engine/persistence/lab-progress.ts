@@ -1,5 +1,6 @@
 import { entryOf, setEntry } from '../../kernel/records';
 import { bestGrade } from '../../lab/grading/grade';
+import { isClusterId } from '../clusters/cluster';
 import type { Mark, Marks } from './marks';
 import { migrateStored, migrateTest } from './migrate-stored';
 import type { LabState, StoredData, WorldStore } from './world-store';
@@ -200,6 +201,8 @@ export class LabProgress {
     } catch (error) {
       // This browser has no storage, which Autosave reports.
       if (error instanceof DOMException) return null;
+      // It is reported when it is opened or backed up. Unlike a lab, it doesn't begin anew over what is stored.
+      if (lab !== null && isClusterId(lab)) return null;
       throw error;
     }
   }

@@ -5,6 +5,7 @@ import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import { isPlaceholder } from '../clusters/cluster';
 import { ClusterList } from '../clusters/cluster-list';
+import { isEmpty } from '../clusters/contents';
 import { EarlierSandbox } from '../clusters/earlier-sandbox';
 import type { ExamResult } from '../ports';
 import { type Branch, isCopy, isUntouched } from '../replay/input-log';
@@ -33,12 +34,6 @@ export interface PersistenceOptions {
   /** Called when something that the page displays has changed. */
   readonly changed: () => void;
 }
-
-const isEmpty = ({ moment, undo, redo = [] }: LabState): boolean =>
-  moment !== undefined &&
-  isUntouched(moment.branch) &&
-  redo.length === 0 &&
-  undo.every(({ label }) => label === 'reset');
 
 /**
  * Preserves the user's work between visits: the current world, its undo steps and exam result, and the state of other

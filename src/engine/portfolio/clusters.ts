@@ -2,18 +2,19 @@
 import { recover } from '../../kernel/expected-errors';
 import { RELEASE } from '../../kernel/release';
 import { SavedWorldError } from '../../simulation/saved-world';
-import type { World } from '../../world/world';
-import { momentOf } from '../class/run';
+import { momentOf, runOf } from '../class/run';
 import { type Cluster, clusterId, isPlaceholder } from '../clusters/cluster';
+import { isEmpty } from '../clusters/contents';
 import type { Engine } from '../engine';
-import { type Backup, backupIn, backupOf, withBackup } from '../persistence/backup';
+import { backupIn, backupOf, withBackup } from '../persistence/backup';
 import { checkedWorld } from '../persistence/import-world';
+import { allSteps } from '../persistence/journal-writer';
 import { stepsIn } from '../persistence/restore-backup';
 import { serializeWorld, WorldTooLargeError } from '../persistence/world-size';
-import { isUntouched } from '../replay/input-log';
+import type { LabState } from '../persistence/world-store';
 import { leadsTo } from '../timeline/leads-to';
 import type { ClusterBackup } from './file';
-import { compare, hasWork, stateOf } from './lab-work';
+import { continues, earlierAttempts, stateOf } from './lab-work';
 
 export interface MergedCluster {
   /** Its id in this browser. */
@@ -28,7 +29,7 @@ export async function collectClusters(engine: Engine) {
 
   for (const cluster of engine.persistence.clusters.own) {
     const state = await stateOf(engine, cluster.id);
-    if (state && isPlaceholder(cluster) && !hasWork(state)) continue;
+    if (state && isPlaceholder(cluster) && isEmpty(state)) continue;
 
     const text =
       state && recover(WorldTooLargeError, null, () => serializeWorld(withBackup(state.world, backupOf(state))));
@@ -38,19 +39,37 @@ export async function collectClusters(engine: Engine) {
   return { clusters, leftOut };
 }
 
+type End = Pick<LabState, 'world' | 'moment'>;
+
+/** The present, and the other ends of the work that Undo and Redo lead to. */
+const endsOf = (state: LabState): End[] => [
+  state,
+  ...earlierAttempts({ ...state, undo: allSteps(state) }),
+  ...(state.redo?.slice(0, 1) ?? []),
+];
+
+function hasWorkOf(later: End, earlier: End): boolean {
+  const run = earlier.moment && runOf(earlier.moment);
+  if (run) return continues(later.moment ? runOf(later.moment) : null, run);
+
+  // A cluster that began with a file or a figure has no run to compare. Its history tells only as far back as it reaches.
+  const [last, first] = [earlier.world.history.at(-1), later.world.history[0]];
+  return leadsTo(earlier.world, later.world) && (!last || !first || last.id >= first.id);
+}
+
 /** Whether the cluster with this id has all the work of the file's. */
-async function hasAllOf(engine: Engine, id: string, backup: Backup, world: World): Promise<boolean> {
+async function hasAllOf(engine: Engine, id: string, inFile: LabState): Promise<boolean> {
   const here = engine.persistence.clusters.own.some((cluster) => cluster.id === id) && (await stateOf(engine, id));
   if (!here) return false;
 
-  // A cluster that began with a file or a figure has no run to compare.
-  return backup.run ? compare(here, backup) === 'known' : leadsTo(world, here.world);
+  return endsOf(inFile).every((end) => endsOf(here).some((own) => hasWorkOf(own, end)));
 }
 
 /** The unused machines of a first visit give up their name, so that the file's cluster keeps its own. */
-function addToList({ persistence: { clusters }, timeline }: Engine, cluster: Cluster): void {
+function addToList({ persistence }: Engine, cluster: Cluster): void {
+  const { clusters } = persistence;
   const { open } = clusters;
-  const unused = open && isPlaceholder(open) && isUntouched(timeline.log.branch) ? open : undefined;
+  const unused = open && isPlaceholder(open) && isEmpty(persistence.state) ? open : undefined;
 
   if (unused) clusters.remove(unused.id);
   clusters.add(cluster);
@@ -65,14 +84,16 @@ export async function mergeCluster(engine: Engine, { text, ...cluster }: Cluster
   const world = backup && (await checkedWorld(text, engine.options.factory).catch(ifDamaged));
   if (!backup || !world || world.lab) return { lab: cluster.id, inFile, outcome: 'damaged' };
 
-  // Opening the same file again finds the copy that it made.
-  const ids = [cluster.id, clusterId(backup.seal)];
-  for (const id of ids) if (await hasAllOf(engine, id, backup, world)) return { lab: id, inFile, outcome: 'known' };
-
-  const id = ids.find((each) => !clusters.has(each)) ?? clusterId();
   const moment = backup.run && momentOf(backup.run);
   const steps = stepsIn(text, backup, moment, 'file');
-  progress.put(id, { world, release: RELEASE, moment: moment ?? undefined, ...steps, exam: null });
+  const state = { world, release: RELEASE, moment: moment ?? undefined, ...steps, exam: null };
+
+  // Opening the same file again finds the copy that it made.
+  const ids = [cluster.id, clusterId(backup.seal)];
+  for (const id of ids) if (await hasAllOf(engine, id, state)) return { lab: id, inFile, outcome: 'known' };
+
+  const id = ids.find((each) => !clusters.has(each)) ?? clusterId();
+  progress.put(id, state);
   addToList(engine, { ...cluster, id });
   return { lab: id, inFile, outcome: 'restored' };
 }

@@ -65,7 +65,7 @@ interface CompareOptions {
 }
 
 /** Whether `later` has all the work of `earlier`. */
-function continues(later: Run | null, earlier: Run | null, { isShifted }: CompareOptions): boolean {
+export function continues(later: Run | null, earlier: Run | null, { isShifted }: CompareOptions = {}): boolean {
   if (!later || later.start.seed !== earlier?.start.seed) return false;
   if (isShifted) return inputOf(later).startsWith(inputOf(earlier));
 

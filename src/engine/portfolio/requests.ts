@@ -47,6 +47,8 @@ const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
   async changeLearner(leaving: number, arriving: number, marks: Marks) {
     const { engine } = labs;
     const { progress, clusters } = engine.persistence;
+    // New machines may need a download. If it fails or the page is closed meanwhile, nothing may have changed hands.
+    if (!clusters.all.some(({ keptFor }) => keptFor === arriving)) await engine.startWorlds.of(null);
     clusters.changeLearner(leaving, arriving);
     await switchToOtherCluster(engine);
     await engine.settle();
