@@ -12,7 +12,7 @@ machines: [node1, node2, node3, node4]
 tolerated:
   # The slides let students switch these off.
   - firewall-off
-  - selinux-not-enforcing
+  - {weakness: selinux-not-enforcing, untilReboot: true}
 
 goals:
   - id: mail

@@ -23,7 +23,7 @@ machines: [node1, node3, node5, node2, node4, node6, host]
 tolerated:
   # The slides let students switch these off.
   - firewall-off
-  - selinux-not-enforcing
+  - {weakness: selinux-not-enforcing, untilReboot: true}
   # The slides run these sites without fencing.
   - fencing-disabled
   # Page 177 doesn't start the clusters at boot, and a power cut would bring the lost site back.

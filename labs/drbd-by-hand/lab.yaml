@@ -21,7 +21,7 @@ exempt: [--permanent]
 tolerated:
   # The slides let students switch these off.
   - firewall-off
-  - selinux-not-enforcing
+  - {weakness: selinux-not-enforcing, untilReboot: true}
   # Page 124 opens 805 ports.
   - firewall-open
 

@@ -12,7 +12,7 @@ machines: [node3, node1, node2, node4]
 tolerated:
   # The slides let students switch these off.
   - firewall-off
-  - selinux-not-enforcing
+  - {weakness: selinux-not-enforcing, untilReboot: true}
   # Page 249 adds fence_scsi. It doesn't restart a node, and gets no keys while the lab's own device unfences them.
   - stays-off
   - false-fencing

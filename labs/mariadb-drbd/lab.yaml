@@ -25,7 +25,7 @@ machines: [node1, node2, node3, node4, host]
 tolerated:
   # The slides let students switch these off.
   - firewall-off
-  - selinux-not-enforcing
+  - {weakness: selinux-not-enforcing, untilReboot: true}
   # The exercise doesn't mention autoactivation.
   - volume-autoactivation
   # The mirror is not used in the end.

@@ -12,7 +12,7 @@ machines: [node1, node2, node3, node4]
 tolerated:
   # The slides let students switch these off.
   - firewall-off
-  - selinux-not-enforcing
+  - {weakness: selinux-not-enforcing, untilReboot: true}
   # The slides' fence_scsi doesn't restart a node.
   - stays-off
   # That trial leaves a member running if it is the target, as in the slides. The promise restarts all machines instead.

@@ -12,7 +12,7 @@ machines: [node1, node2, node3, host]
 tolerated:
   # The slides let students switch these off.
   - firewall-off
-  - selinux-not-enforcing
+  - {weakness: selinux-not-enforcing, untilReboot: true}
   # Page 339 disables fencing, ignores quorum and sets auto_tie_breaker.
   - fencing-disabled
   - quorum-ignored

@@ -113,6 +113,7 @@ export interface Tolerance {
   readonly weakness: WeaknessId;
   readonly resource?: string;
   readonly on?: readonly string[];
+  readonly untilReboot?: boolean;
 }
 
 /** What must hold under which faults. */

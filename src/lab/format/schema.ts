@@ -36,6 +36,10 @@ const tolerance = z.strictObject({
     en: 'Only on these machines. A weakness that names no machine is tolerated all the same.',
     ko: '이 머신에서만 허용합니다. 특정 머신을 가리키지 않는 약점은 이 값과 관계없이 허용합니다.',
   }),
+  untilReboot: optional(z.boolean(), {
+    en: 'With selinux-not-enforcing: only setenforce 0, which a reboot ends.',
+    ko: 'selinux-not-enforcing에 씁니다. 재부팅하면 풀리는 setenforce 0만 허용합니다.',
+  }),
 });
 
 const symptom = z.strictObject({

@@ -5,8 +5,10 @@ import { onEach } from '../../diagnosis/cause';
 import { aboutNodes, type Rule } from '../rule';
 import type { Site } from './site';
 
-const isLax = (machine: Machine) =>
-  modeOf(machine) !== 'enforcing' || configuredMode(machine) !== 'enforcing' || permissiveTypes(machine).length > 0;
+export const isLaxAfterReboot = (machine: Machine): boolean =>
+  configuredMode(machine) !== 'enforcing' || permissiveTypes(machine).length > 0;
+
+const isLax = (machine: Machine) => modeOf(machine) !== 'enforcing' || isLaxAfterReboot(machine);
 
 export const SELINUX_RULES = {
   'selinux-not-enforcing': {

@@ -1,4 +1,5 @@
 import { findResources } from '../../../analysis/facts/primitives';
+import { isLaxAfterReboot } from '../../../analysis/review/machines/selinux';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import type { Scenario } from '../../../analysis/stress/scenarios';
 import type { Translated } from '../../../text/translated';
@@ -40,9 +41,13 @@ export function isTolerated(
 ): boolean {
   const names = (selector: string, resource: string) =>
     primitivesOf(world, selector).some((each) => [each.id, ...each.parents].includes(resource));
+  const endsAtReboot = () =>
+    id === 'selinux-not-enforcing' &&
+    !Object.values(world.machines).some((machine) => machines.includes(machine.name) && isLaxAfterReboot(machine));
   return tolerated.some(
-    ({ weakness, resource, on }) =>
+    ({ weakness, resource, on, untilReboot }) =>
       weakness === id &&
+      (!untilReboot || endsAtReboot()) &&
       (on === undefined || machines.every((machine) => on.includes(machine))) &&
       (resource === undefined || resources.every((each) => names(resource, each))),
   );

@@ -120,6 +120,15 @@ test('SELinux must stay on even where labels deny nothing', async () => {
   expect(await weaknessesLeft(start, await typed('setenforce 0', start))).toEqual(['selinux-not-enforcing']);
 });
 
+test.each([
+  ['setenforce 0', []],
+  ['setenforce 0; sed -i s/^SELINUX=.*/SELINUX=permissive/ /etc/selinux/config', ['selinux-not-enforcing']],
+  ['sed -i s/^SELINUX=.*/SELINUX=disabled/ /etc/selinux/config', ['selinux-not-enforcing']],
+])('where SELinux may be off until a reboot, %s leaves %j', async (command, left) => {
+  const tolerated = [{ weakness: 'selinux-not-enforcing', untilReboot: true }] as const;
+  expect(await weaknessesLeft(await pair(), await typed(command), tolerated)).toEqual(left);
+});
+
 test('a student edition tolerates just what the lab lists', async () => {
   const world = await typed(BROKEN_SPARE);
   const verdictWith = async (tolerated: string) => {
