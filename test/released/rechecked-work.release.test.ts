@@ -1,8 +1,10 @@
 // The torn-disk of 1.2.0 began with a disk that didn't mount. Today's simulator builds another start from the same script.
 import { expect, test } from 'vitest';
 import { handIn } from '../../src/engine/class/hand-in';
+import { RefusalError } from '../../src/engine/class/refusal';
 import { checkWork } from '../../src/engine/recheck/check-work';
 import type { RecheckOrder } from '../../src/engine/recheck/order';
+import type { ReplayObserver } from '../../src/engine/replay/player';
 import { stageOf } from '../../src/engine/replay/stage';
 import { SLOW } from './grading';
 import { textOf } from './stored';
@@ -10,20 +12,31 @@ import { Visit } from './visit';
 
 const PATIENT = { timeout: 240_000, interval: 200 };
 
-async function open(release: string, file: string) {
+async function open(release: string, file: string, newLimit?: () => ReplayObserver) {
   const stored = JSON.parse(textOf(`test/released/${release}`, file));
   const worlds = stored.databases?.find(({ stores }: { stores: object }) => 'worlds' in stores).stores.worlds ?? stored;
   const stage = () => stageOf(visit.engine, visit.engine.options.factory);
   const orders: RecheckOrder[] = [];
   const visit: Visit = await Visit.open(worlds, (order) => {
     orders.push(order);
-    return checkWork(order, stage());
+    return checkWork(order, stage(), newLimit);
   });
 
   const { engine } = visit;
   const finding = () => engine.persistence.progress.marks[engine.lab ?? '']?.recheck?.finding;
   return { visit, engine, stage, finding, orders };
 }
+
+test('a replay that runs out of time leaves the warning that the start has changed', SLOW, async () => {
+  const expired = () => ({
+    onWorld() {
+      throw new RefusalError('time');
+    },
+  });
+  const { finding } = await open('1.3.0', 'continued.storage.json.br', expired);
+
+  await expect.poll(finding, PATIENT).toBe('other-start');
+});
 
 test.each([
   ['1.2.0', 'torn-disk.storage.json.br'],

@@ -26,6 +26,9 @@ export async function checkWork(order: RecheckOrder, stage: Stage, newLimit = wa
   for (const { summary, files } of versions) registry?.list(summary, async () => files);
 
   const start = await ownStartOf(stage, run);
+  // That much is known however long the replay takes.
+  const orOtherStart = async (finding: Finding) => ((await hasOtherStart(stage, run, start)) ? 'other-start' : finding);
+
   for (const { result, files } of await resultsOf({ world, closed, run, mode: 'guided' }, stage, { name: '' }))
     for (const form of [compacted(run), run]) {
       const replayed = await orRefused(() =>
@@ -33,9 +36,9 @@ export async function checkWork(order: RecheckOrder, stage: Stage, newLimit = wa
       );
       if (!('refused' in replayed)) {
         const finding = await checkTest(order, replayed);
-        return finding === 'verified' && (await hasOtherStart(stage, run, start)) ? 'other-start' : finding;
+        return finding === 'verified' ? orOtherStart(finding) : finding;
       }
-      if (replayed.refused.reason === 'time') return 'unknown';
+      if (replayed.refused.reason === 'time') return orOtherStart('unknown');
     }
   return 'unverified';
 }

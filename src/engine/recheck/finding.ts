@@ -1,6 +1,6 @@
 /**
  * `unverified`: the replay earns less than the work shows. `fails-test`: the cluster itself no longer earns its test's points.
- * `other-start`: the work is verified so far, but the lab's text is now written for other machines.
+ * `other-start`: nothing speaks against the work so far, but the lab's text is now written for other machines.
  */
 export type Shortfall = 'unverified' | 'fails-test' | 'other-start';
 
