@@ -169,7 +169,7 @@ Exits with 0 if every result was graded, 1 if one is refused, pending or not ver
   --gradebook      grades each result by its own lab, and prints students by activities. The next three imply it
   --course COURSE  your course: its file, folder, zip or link
   --roster FILE    the students, as CSV or .xlsx
-  --class FILE     starts from a gradebook's backup, or the file of a stopped class server, and keeps its grades
+  --class FILE     starts from a gradebook's backup, or the file of a class server, and keeps its grades
   --csv            prints the class page's CSV
   --json           prints a JSON line for each result, or for each student of a gradebook
   --regrade        grades results of other revisions by this lab's goals
