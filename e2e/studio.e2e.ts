@@ -208,6 +208,8 @@ test('a dialog copies its link without the clipboard API, as on plain HTTP', asy
   const instructor = new Instructor(page);
   await instructor.startDraft();
   await instructor.saveAs('Link');
+  // An empty draft has problems, so it has no student edition.
+  await page.getByLabel('Student edition').uncheck();
   const link = await page.getByRole('textbox', { name: 'Link for students' }).inputValue();
   await page.getByRole('dialog').getByRole('button', { name: 'Copy' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
