@@ -32,6 +32,7 @@ export function clusterViewOf(world: World, machine: Machine): ClusterView | nul
     ...(quorum.waiting && !quorum.quorate && { waitsForAll: true }),
     dc: machine.pacemaker?.controller.dc ?? null,
     pacemaker: machine.pacemaker !== null,
+    ...(machine.pacemaker?.phase === 'stopping' && { isLeaving: true }),
   };
 }
 

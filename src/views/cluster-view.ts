@@ -47,6 +47,8 @@ export interface ClusterView {
   readonly votes: number;
   readonly expectedVotes: number;
   readonly quorum: number;
+  /** Its Pacemaker is shutting down. */
+  readonly isLeaving?: true;
   /** How many of `votes` a quorum device gives; absent without a device. */
   readonly deviceVotes?: number;
   /** How many of `expectedVotes` are the quorum device's. */

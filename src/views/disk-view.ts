@@ -54,6 +54,8 @@ export type DiskAccess = 'attached' | 'mounted' | 'guest' | 'waiting' | 'refused
 export interface DiskUserView {
   readonly machine: string;
   readonly access: DiskAccess;
+  /** It has the disk mounted, and a reservation refuses its writes, even if they don't get that far now. */
+  readonly isLockedOut?: true;
   /** The machine's kernel has an outdated partition table. */
   readonly isStale: boolean;
   /** The machine's block devices, one tree per path. */

@@ -1,6 +1,7 @@
 import { guestsOn } from '../agents/facts/virtual-domain';
 import { entryOf } from '../kernel/records';
 import { baseName } from '../machine/files';
+import { isLockedOut } from '../servers/iscsid/locked-out';
 import { capacity, readStore } from '../servers/lio/backstores';
 import { findDevice } from '../storage/devices';
 import { type IoFailure, ioFailure } from '../storage/io';
@@ -168,6 +169,7 @@ function userOf(world: World, machine: Machine, paths: readonly BlockDevice[], d
   return {
     machine: machine.name,
     access: failure === 'EBADE' && use !== 'attached' ? 'bounced' : ((failure && ACCESS[failure]) ?? use),
+    ...(use === 'mounted' && paths.every((path) => isLockedOut(world, machine, path)) && { isLockedOut: true }),
     isStale: disk.server !== '' && (known.size !== starts.size || [...known].some((start) => !starts.has(start))),
     layers,
   };

@@ -6,7 +6,7 @@ import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { deviceOf, hasMissed, victimOf } from './fence-effect';
-import { type Fencing, fencingsOf } from './fencings';
+import { type Fencing, fencingsOf, strugglesOfFenced } from './fencings';
 import type { FenceReason, FenceView } from './machine-details';
 
 /** The scheduler's wordings, as in "Cluster node node1 will be fenced: peer is no longer part of the cluster". */
@@ -96,7 +96,9 @@ export function fencesOf(world: World): Record<string, FenceView> {
   const { history } = world;
   const requests = new Map<string, HistoryEntry>();
   const latest = new Map<string, number>();
+  const struggles = strugglesOfFenced(history, (node) => machineNamed(world, node));
   for (const [at, entry] of history.entries()) {
+    if (struggles.has(entry)) continue;
     if ((entry.kind !== 'pacemaker.fencing' && entry.kind !== 'pacemaker.fenced') || entry.facts.action === 'on')
       continue;
     if (entry.kind === 'pacemaker.fencing') requests.set(String(entry.facts.node), entry);

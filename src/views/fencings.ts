@@ -32,10 +32,39 @@ export function endsFencing(request: HistoryEntry, entry: HistoryEntry): boolean
   return entry.facts.node === request.facts.node && entry.facts.action === request.facts.action;
 }
 
+/**
+ * The failures of a node that was fenced and left running, and its attempts to fence itself for them, as after a stop
+ * that hangs on the lost disk. Nobody waits for those, and they don't undo the fencing.
+ */
+export function strugglesOfFenced(
+  history: readonly HistoryEntry[],
+  machineOf: (node: string) => string,
+): Set<HistoryEntry> {
+  const states = new Map<string | null, 'requested' | 'fenced'>();
+  const struggles = new Set<HistoryEntry>();
+  for (const entry of history) {
+    const { kind, machine, facts } = entry;
+    const isFenced = states.get(machine) === 'fenced';
+    if (kind.startsWith('power.') || kind === 'quorum.gained') states.delete(machine);
+    if (kind === 'resource.failed' && isFenced) struggles.add(entry);
+    if (kind !== 'pacemaker.fencing' && kind !== 'pacemaker.fenced') continue;
+
+    const target = machineOf(String(facts.node));
+    if (facts.action === 'on') states.delete(target);
+    else if (machine === target && isFenced) struggles.add(entry);
+    else if (machine === target) continue;
+    else if (!states.has(target) && kind === 'pacemaker.fencing') states.set(target, 'requested');
+    else if (states.has(target) && facts.ok) states.set(target, 'fenced');
+  }
+  return struggles;
+}
+
 /** All fencings of a history, oldest first. `machineOf` gives the machine of a node name. */
 export function fencingsOf(history: readonly HistoryEntry[], machineOf: (node: string) => string): Fencing[] {
-  const requests = history.filter(({ kind, facts }) => kind === 'pacemaker.fencing' && facts.action !== 'on');
-  if (requests.length === 0) return [];
+  const all = history.filter(({ kind, facts }) => kind === 'pacemaker.fencing' && facts.action !== 'on');
+  if (all.length === 0) return [];
+  const struggles = strugglesOfFenced(history, machineOf);
+  const requests = all.filter((request) => !struggles.has(request));
   const entries = history.filter(({ kind }) => matchesKind(kind, ['pacemaker.fenced', 'pacemaker.stopped', 'power.*']));
   const cuts = entries
     .filter(({ kind }) => kind === 'power.off')

@@ -21,6 +21,8 @@ export type Symptom =
   | { readonly kind: 'membership'; readonly node: string }
   /** A machine has no working iSCSI session. */
   | { readonly kind: 'session'; readonly node: string }
+  /** A reservation refuses a node's writes to a disk that it has mounted. */
+  | { readonly kind: 'reservation'; readonly node: string }
   /** A node's partition has no quorum. */
   | { readonly kind: 'quorum'; readonly node: string }
   /** A machine can't connect to a TCP port or, without one, ping the host. */
@@ -60,7 +62,8 @@ interface CauseKinds {
     | 'no-volume-group'
     | 'system-id'
     | 'iscsi-acl'
-    | 'iscsi-login';
+    | 'iscsi-login'
+    | 'lost-key';
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
   multipath: 'multipath-member' | 'multipath-off';

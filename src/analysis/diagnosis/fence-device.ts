@@ -1,9 +1,11 @@
+import { fenceAgent } from '../../agents/stonith/run';
 import { entryOf } from '../../kernel/records';
 import type { Runtime } from '../../kernel/runtime';
 import { type Attempt, trace } from '../../kernel/trace';
 import { checkPassword } from '../../machine/accounts';
 import { domainName } from '../../machine/domain';
 import { hostMapIn } from '../../pacemaker/fencer/hosts';
+import { agentAction } from '../../pacemaker/fencer/limits';
 import { domainUuid } from '../../programs/virt/hypervisor/domains';
 import type { CommandResult } from '../../shell/command';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
@@ -50,8 +52,10 @@ const spelling = ({ parameters }: Primitive, ...names: string[]) =>
 const showConfig = ({ machine, primitive }: Start) => on(machine, `pcs stonith config ${primitive.id}`);
 
 /** Runs the device's agent as the fencer would. */
-async function ask({ world, primitive: { type, parameters }, machine }: Start, options: Record<string, string>) {
-  const lines = Object.entries({ ...parameters, ...options }).filter(([name]) => !name.startsWith('pcmk_'));
+async function ask({ world, primitive, machine }: Start, request: string, options: Record<string, string> = {}) {
+  const { type, parameters } = primitive;
+  const action = agentAction(primitive, request, fenceAgent(machine, type)?.actions);
+  const lines = Object.entries({ ...parameters, ...options, action }).filter(([name]) => !name.startsWith('pcmk_'));
   const stdin = lines.map(([name, value]) => `${name}=${value}\n`).join('');
   const attempts: Attempt[] = [];
   const onAttempt: Runtime['onAttempt'] = (attempt, from) => {
@@ -81,8 +85,8 @@ function whyFailed(world: World, from: string, answer: CommandResult & { world: 
 /** Why a fence device doesn't work from a machine, whichever node is to be fenced. */
 export async function deviceCauses(start: Start): Promise<Cause[]> {
   const { world, primitive: device, machine: from } = start;
-  const works = async (options = {}) => (await ask(start, { ...options, action: 'monitor' }))?.status === 0;
-  const answer = await ask(start, { action: 'monitor' });
+  const works = async (options = {}) => (await ask(start, 'monitor', options))?.status === 0;
+  const answer = await ask(start, 'monitor');
   if (!answer || answer.status === 0) return [];
   const definition = await definitionCauses(start);
   if (definition.length > 0) return definition;
@@ -162,7 +166,7 @@ export async function plugCauses(start: Start, target: ClusterNode): Promise<Cau
     // A fixed plug on a device for several nodes can't be right for all of them.
     return [{ ...base, kind, text: joined(...texts), ...((!fixed || covered.length === 1) && { fix }) }];
   }
-  const answer = await ask(start, { action: 'reboot', plug: plugOf(target), nodename: target.name });
+  const answer = await ask(start, 'reboot', { plug: plugOf(target), nodename: target.name });
   if (!answer || answer.status === 0) return [];
   const text =
     answer.status === TIMED_OUT

@@ -8,6 +8,7 @@ import { connectionCauses } from './connection';
 import { replicationCauses } from './drbd-replication';
 import { fencingCauses } from './fencing';
 import { iscsiCauses } from './iscsi';
+import { lostKeyCauses } from './lost-keys';
 import { membershipCauses, quorumCauses } from './membership';
 import { migrationCauses } from './migration';
 import { restrictionCauses } from './placement';
@@ -47,6 +48,10 @@ async function causesOf(world: World, symptom: Symptom): Promise<Cause[]> {
     case 'session': {
       const machine = machineOfNode(world, symptom.node);
       return machine ? iscsiCauses(world, machine) : [];
+    }
+    case 'reservation': {
+      const machine = machineOfNode(world, symptom.node);
+      return machine ? lostKeyCauses(world, machine) : [];
     }
     case 'request':
       return requestCauses(world, symptom.from, symptom.url);

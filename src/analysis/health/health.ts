@@ -68,5 +68,13 @@ export function healthOf(observation: Observation, trials?: Trials | 'pending'):
     if (!isIdle(world) || trials === 'pending') return 'checking';
     return tried?.isProved && !services.some(({ isUnverified }) => isUnverified) ? 'healthy' : 'unknown';
   };
-  return { state: stateOf(), violations, up, down, issues, ...(tried?.cause && { cause: tried.cause }) };
+  return {
+    state: stateOf(),
+    violations,
+    up,
+    down,
+    issues,
+    ...(tried?.cause && { cause: tried.cause }),
+    ...(tried?.isCauseLatent && { isCauseLatent: true }),
+  };
 }

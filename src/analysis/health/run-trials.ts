@@ -33,8 +33,8 @@ export async function runTrials(world: World, pause?: Pause, observation = obser
     ),
   ];
 
-  const cause = await causeOf(copy, observation, healthWith(requirements).issues, failed);
-  return { world, requirements, isProved, cause };
+  const found = await causeOf(copy, observation, healthWith(requirements).issues, failed);
+  return { world, requirements, isProved, ...found };
 }
 
 /** Fences each online node that has a peer. Undefined if a recovery got in the way, so that the trials show nothing. */

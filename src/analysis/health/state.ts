@@ -79,6 +79,8 @@ export interface Health {
   readonly issues: readonly Issue[];
   /** What the diagnosis has found, once it has run. */
   readonly cause?: Translated;
+  /** The cause is of what only a later fault would bring out, such as a node that can't be fenced. */
+  readonly isCauseLatent?: true;
 }
 
 export const NO_CLUSTER: Health = { state: 'no-cluster', violations: [], up: [], down: [], issues: [] };

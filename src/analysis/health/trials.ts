@@ -2,17 +2,15 @@
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf, mapValues } from '../../kernel/records';
 import { haveOtherDaemons } from '../../pacemaker/executor/steady';
-import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import type { Requirement } from './state';
+import type { Health, Requirement } from './state';
 
-export interface Trials {
+export interface Trials extends Pick<Health, 'cause' | 'isCauseLatent'> {
   readonly world: World;
   readonly requirements: readonly Requirement[];
   /** Every node was fenced, and every service was taken over. */
   readonly isProved: boolean;
-  readonly cause?: Translated;
 }
 
 /** The parts of a world that change while a cluster idles or is only looked at. Any other change voids a trial. */

@@ -63,6 +63,11 @@ export function problemText(problem: Problem): Translated {
         en: `The guest ${problem.domain} on ${problem.machine} ${GUEST_STATES[problem.state].en}.`,
       };
     case 'storage':
+      if (problem.isRefused)
+        return {
+          ko: `${problem.directory} 파일 시스템의 디스크가 ${problem.machine} 노드의 쓰기를 거부합니다. 디스크에 SCSI 예약이 걸려 있는데 이 노드에는 그 키가 없습니다.`,
+          en: `The disk of ${problem.directory} refuses writes from ${problem.machine}, which has no key for its SCSI reservation.`,
+        };
       if (problem.awaitsLocks)
         return {
           ko: `${problem.machine} 노드에서 ${problem.directory} 파일 시스템이 DLM 잠금을 기다립니다. 쿼럼이 있고 장애 노드가 펜싱되어야 잠금이 복구됩니다.`,

@@ -23,6 +23,7 @@ import { type Kill, nextKills } from './kills';
 import { socketsOf } from './listeners';
 import type { Problem } from './problem';
 import { isContentRedefined, isRedefined } from './redefinition';
+import { refusedDirectory } from './refused-writes';
 import { type Answer, ask } from './request';
 import { awaitsProbe, haveSameRoles, roleOn } from './roles';
 import { scriptOf, scriptSocketsOf } from './scripts';
@@ -67,12 +68,14 @@ export interface Observation {
   readonly kills: readonly Kill[];
 }
 
-interface Options {
+export interface Options {
   /**
    * A resource that its node has forgotten, as after a cleanup, still counts as running. A trial must not assume that: it
    * would end while a node that has restarted Pacemaker has yet to act.
    */
   readonly awaitsProbes?: boolean;
+  /** A service is down while a reservation refuses its writes, unless its clients only fetch pages. */
+  readonly needsWrites?: boolean;
 }
 
 /**
@@ -172,7 +175,7 @@ function stateOf(
   reachable: readonly Machine[],
   { guests, kills }: Pick<Observation, 'guests' | 'kills'>,
   before: ServiceState | undefined,
-  { awaitsProbes }: Options,
+  { awaitsProbes, needsWrites }: Options,
 ): ServiceState {
   const missingOn = (machine: Machine) => {
     const isForgotten = (id: string) =>
@@ -198,16 +201,8 @@ function stateOf(
     answering.length > 0 &&
     answering.every(({ pacemaker, corosync }) => !pacemaker || (!corosync && !pacemaker.remote));
   const serving = isExercised || isUntold ? answering : running;
-  const failures = serving.map((machine): Problem | null => {
-    const directory = directoriesOf(service).find((each) => isDiskLost(world, machine, each));
-    if (directory === undefined) return null;
-    return {
-      kind: 'storage',
-      machine: machine.name,
-      directory,
-      ...(awaitsLocks(machine, directory) && { awaitsLocks: true }),
-    };
-  });
+  const isOnlyRead = answers.length > 0 && answers.every(({ seen }) => seen);
+  const failures = serving.map((machine) => storageProblem(world, machine, service, needsWrites && !isOnlyRead));
   const [inGuest] = guests.flatMap((guest) => (guest.service === service && guestProblem(guest, reachable)) || []);
   const problem: Problem | null =
     (failures.includes(null) ? null : failures[0]) ??
@@ -226,6 +221,16 @@ function stateOf(
     ledgers,
     ...nextAvailability(before, problem === null, world.now),
   };
+}
+
+function storageProblem(world: World, machine: Machine, service: Service, needsWrites = false): Problem | null {
+  const place = { kind: 'storage', machine: machine.name } as const;
+  const lost = directoriesOf(service).find((each) => isDiskLost(world, machine, each));
+  if (lost !== undefined)
+    return { ...place, directory: lost, ...(awaitsLocks(machine, lost) && { awaitsLocks: true }) };
+
+  const refused = needsWrites && refusedDirectory(world, machine, service);
+  return refused ? { ...place, directory: refused, isRefused: true } : null;
 }
 
 /** Whether any machine outside the clusters gets through to a node. A world without one has no clients to fail. */

@@ -21,5 +21,11 @@ export type Problem =
       readonly domain: string;
       readonly state: Exclude<GuestState, 'running'>;
     }
-  /** The disk of a mounted file system hangs or fails, or the file system waits for the DLM. */
-  | { readonly kind: 'storage'; readonly machine: string; readonly directory: string; readonly awaitsLocks?: true };
+  /** The disk of a mounted file system hangs or fails, or the file system waits for the DLM. `isRefused`: only writes fail, by a reservation. */
+  | {
+      readonly kind: 'storage';
+      readonly machine: string;
+      readonly directory: string;
+      readonly awaitsLocks?: true;
+      readonly isRefused?: true;
+    };

@@ -2,7 +2,7 @@
 import type { World } from '../../world/world';
 import { type Availability, nextAvailability } from './availability';
 import { defaultPort } from './listeners';
-import { type AddressState, type Observation, observe, type ServiceState } from './observe';
+import { type AddressState, type Observation, type Options, observe, type ServiceState } from './observe';
 import { roleOn } from './roles';
 
 /** What clients are tried on: some services' members, and whether any port is asked. */
@@ -65,8 +65,8 @@ function cutOffMember({ service }: ServiceState, { addresses }: Observation, wor
 const hasOutage = ({ downSince }: Availability) => downSince !== null;
 
 /** Like `observe`, but for display. */
-export function watch(world: World, before?: Observation): Observation {
-  const after = observe(world, before, { awaitsProbes: true });
+export function watch(world: World, before?: Observation, options?: Pick<Options, 'needsWrites'>): Observation {
+  const after = observe(world, before, { ...options, awaitsProbes: true });
   if (after.services === before?.services) return after;
 
   const services = after.services.map((state): ServiceState => {

@@ -163,7 +163,7 @@ const withoutStorageCauses = weakMemoize(
 
 /** Leaves out where attempts stopped and what the diagnosis has found. */
 function withoutCauses(view: PublicView): PublicView {
-  const { cause: _cause, ...health } = view.health;
+  const { cause: _cause, isCauseLatent: _isCauseLatent, ...health } = view.health;
   const storage = view.policy.showsSettings ? withoutStorageCauses(view.storage) : NO_STORAGE;
   return { ...view, health, storage, refusals: [] };
 }

@@ -12,6 +12,10 @@ export async function runFullTrials(world: World, pause?: Pause, observation = o
   if (!wasFenced || healthOf(observation, trials).issues.length > 0) return trials;
 
   const { tryPaths } = await import('../../views/stage/fencing/try-paths');
-  const { requirements, cause = trials.cause } = await tryPaths(world, pause);
-  return { ...trials, requirements: [...trials.requirements, ...requirements], cause };
+  const { requirements, cause } = await tryPaths(world, pause);
+  return {
+    ...trials,
+    requirements: [...trials.requirements, ...requirements],
+    ...(cause && { cause, isCauseLatent: true }),
+  };
 }

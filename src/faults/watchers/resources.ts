@@ -9,13 +9,14 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { descendant } from '../../xml/walk';
+import { haveOtherReservations, isFencedCopy } from './fenced-copies';
 import { guestsRunningTwice } from './guests';
 import { type Found, isUp, MOVES, newEntries, watcher, watchOf } from './watcher';
 
 export const resourceWatcher = watcher({
   kind: 'active-twice',
   find: (world) => [...activeTwice(world), ...guestsTwice(world)],
-  differs: (then, now) => then.qemu !== now.qemu,
+  differs: (then, now) => then.qemu !== now.qemu || haveOtherReservations(then, now),
   follow: followMoves,
 });
 
@@ -62,7 +63,9 @@ function activeTwice(world: World): Found[] {
     const [, resource = ''] = key.split('\n');
     // The resource may have been cloned since it first started.
     if (!places.some((name) => exclusiveIds(entryOf(world.machines, name) as Machine).has(resource))) return [];
-    const machines = places.filter((name) => isActive(world, name, resource));
+    const machines = places.filter(
+      (name) => !isFencedCopy(world, name, resource, places) && isActive(world, name, resource),
+    );
     return machines.length > 1 ? [{ kind: 'active-twice', what: resource, machines: [...machines].sort() }] : [];
   });
 }

@@ -16,7 +16,7 @@ export const retryWindow = (timeoutMs: Millis): Millis => 0.7 * timeoutMs;
 
 /** The action to pass to the agent: pcmk_ACTION_action if set, the deprecated parameter `action`, or `off` in place of an unsupported `reboot`. */
 export function agentAction(
-  { parameters }: FenceDevice,
+  { parameters }: Readonly<Pick<FenceDevice, 'parameters'>>,
   action: string,
   actions: readonly string[] | undefined,
 ): string {

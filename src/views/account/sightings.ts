@@ -64,7 +64,7 @@ function* conditionsOf(
 ): Iterable<Condition> {
   const running = Object.values(world.machines).filter(({ power }) => power === 'running' || power === 'stopping');
   const isBusy = running.some(({ pacemaker }) => pacemaker?.controller.transition);
-  for (const { service, isUp, isUnverified, downSince, lostFiles } of services) {
+  for (const { service, isUp, isUnverified, downSince, lostFiles, problem } of services) {
     if (service.isDisabled || isSupporting(service, addresses)) continue;
     if (isUp && !isUnverified) yield { kind: 'served', subject: service.id };
     if (!isUp && downSince === null) yield { kind: 'unstarted', subject: service.id };
@@ -72,7 +72,9 @@ function* conditionsOf(
       const earlier = before?.services.find((each) => each.service.id === service.id)?.service;
       // A service that has just been enabled was down before.
       const isPlanned = isBusy || downSince < world.now || isRedefined(earlier, service);
-      yield { kind: 'outage', subject: service.id, isPlanned };
+      // Unfencing one node can reserve a disk against the others, and nobody planned that.
+      const isRefused = problem?.kind === 'storage' && problem.isRefused;
+      yield { kind: 'outage', subject: service.id, isPlanned: isPlanned && !isRefused };
     }
     if (lostFiles > 0) yield { kind: 'lost-writes', subject: service.id, count: lostFiles };
   }
@@ -129,7 +131,7 @@ const hasFilterChanged = (before: World, after: World): boolean =>
   );
 
 function nextSightings(before: Sightings | undefined, world: World): Sightings {
-  const observation = withoutFirstStarts(before?.observation, watch(world, before?.observation));
+  const observation = withoutFirstStarts(before?.observation, watch(world, before?.observation, { needsWrites: true }));
   const { conditions = [], filterChanges = [] } = before ?? {};
   const isChanged = before && hasFilterChanged(before.observation.world, world);
   return {

@@ -3,7 +3,8 @@ import { primitiveId } from '../../analysis/judge/roles';
 import { matchesKind } from '../../kernel/history-kinds';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
-import type { Fencing } from '../fencings';
+import { machineNamed } from '../fence-view';
+import { type Fencing, strugglesOfFenced } from '../fencings';
 import type { Harm } from './account-view';
 import { fencingSpans } from './fencing-spans';
 import { FOLLOWS_MS } from './incidents';
@@ -53,13 +54,14 @@ function serviceSpans({ observation: { world, services }, conditions }: Sighting
       (each) => each.subject === owners.get(resource) && each.from < time && endOf(each) > time + FOLLOWS_MS,
     );
 
+  const struggles = strugglesOfFenced(world.history, (node) => machineNamed(world, node));
   const planned = new Map<string, Millis>();
   const spans: Span[] = [];
   for (const entry of world.history) {
     const { kind, time, facts } = entry;
     if (kind === 'pacemaker.transition')
       for (const change of facts.changes ?? []) planned.set(primitiveId(change.split(' ')[1] ?? ''), time);
-    if (facts.resource === undefined || !owners.has(resourceOf(entry))) continue;
+    if (facts.resource === undefined || !owners.has(resourceOf(entry)) || struggles.has(entry)) continue;
 
     if (kind === 'resource.failed') spans.push({ name: 'failure', from: time, to: time, entry });
     const isStart = matchesKind(kind, ['resource.migrated', 'resource.promoted', 'resource.started']);

@@ -272,6 +272,11 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
     every(subject, async (node) =>
       /Key=/.test(await terminal.output(node, 'for disk in /dev/sd[b-z]; do sg_persist -n -r $disk; done')),
     ),
+  'fenced-mount': ({ subject }, terminal) =>
+    every(subject, async (node) => {
+      const isMounted = (await terminal.output(node, 'lsblk -no MOUNTPOINT /dev/sd[b-z]')).includes('/');
+      return isMounted && printedSomewhere(terminal, 'pcs stonith history', new RegExp(`of ${node}\\S* successful`));
+    }),
   'awaits-grace': (_, terminal) =>
     printedSomewhere(terminal, 'dmesg | grep NFSD | tail -1', /starting .* grace period/),
   'path-lost': ({ subject }, terminal) =>

@@ -83,6 +83,9 @@ export const ISSUE_CHECKS: Record<IssueWording, IssueCheck> = {
   'dropped-out': eachNode(async (node, terminal) => (await terminal.output(node, 'pidof corosync')) === ''),
   failed: resourceShown((id) => `${id}\\b.*(FAILED|fail-count|blocked)|${id}_\\w+_\\d+ on`),
   offline: eachNode(isOffline),
+  joining: eachNode(
+    async (node, terminal) => (await terminal.output(node, 'pidof pacemakerd')) !== '' && isOffline(node, terminal),
+  ),
   fenced: eachNode(async (node, terminal) =>
     printedSomewhere(
       terminal,

@@ -53,6 +53,7 @@ const en = {
     'dropped-out':
       'The machine still runs, but its Corosync doesn’t. Its resources may go on running without the cluster.',
     failed: 'An operation of its agent has failed. pcs status lists that under Failed Resource Actions.',
+    joining: 'Pacemaker runs there, but a node can take a service only once a DC has been elected and has admitted it.',
     offline: 'An offline node can’t take over a service until Pacemaker runs on it again.',
     fenced: 'The cluster has shut the node out. It can’t take over a service until it has joined again.',
     partitioned: 'Some nodes can’t hear the others, so each side has formed a membership of its own.',
@@ -126,6 +127,8 @@ const en = {
     'service-stopped': 'The lab’s service is disabled, so the cluster keeps it stopped.',
     'locks-held': 'A lost node may still be writing under its locks, so the others get them only after its fencing.',
     'writes-refused': 'The disk has a SCSI reservation, which this machine has no key for.',
+    'fenced-mount':
+      'Fencing took the node’s key from the disk and left the node running, so it can’t change the data. Reboot it before it rejoins.',
     'awaits-grace': 'After a start, an NFS server first lets its earlier clients reclaim their locks.',
     'path-lost': 'Multipath has moved the writes to another path. If that fails too, they queue or fail.',
     'no-acl': 'A target admits only the initiator names in its ACLs. Compare them with /etc/iscsi/initiatorname.iscsi.',
@@ -160,6 +163,7 @@ const ko: typeof en = {
     silent: '머신이 응답하지 않습니다. 다른 노드는 Corosync 토큰의 제한 시간이 지나야 이를 알아챕니다.',
     'dropped-out': '머신은 켜져 있지만 Corosync가 실행되지 않습니다. 리소스는 클러스터 없이 계속 실행될 수 있습니다.',
     failed: '에이전트의 작업이 실패했습니다. pcs status의 Failed Resource Actions에서 볼 수 있습니다.',
+    joining: 'Pacemaker는 실행 중이지만 DC가 선출되어 노드를 받아들인 뒤에야 서비스를 맡을 수 있습니다.',
     offline: '오프라인 노드는 Pacemaker가 다시 실행되기 전까지 서비스를 넘겨받을 수 없습니다.',
     fenced: '클러스터가 노드를 차단했습니다. 다시 합류하기 전까지 서비스를 넘겨받을 수 없습니다.',
     partitioned: '일부 노드가 나머지와 통신하지 못해 양쪽이 각자 멤버십을 구성했습니다.',
@@ -231,6 +235,8 @@ const ko: typeof en = {
     'service-stopped': '실습의 서비스가 비활성화되어 있어 클러스터가 중지 상태로 둡니다.',
     'locks-held': '연락이 끊긴 노드가 잠금을 가진 채 쓰고 있을 수 있으므로, 펜싱이 끝나야 다른 노드가 잠금을 받습니다.',
     'writes-refused': '디스크에 SCSI 예약이 걸려 있는데 이 머신에는 그 키가 없습니다.',
+    'fenced-mount':
+      '펜싱은 노드를 끄지 않고 디스크에서 그 노드의 키를 지웠으므로 노드는 데이터를 바꿀 수 없습니다. 다시 합류하기 전에 재부팅하십시오.',
     'awaits-grace': 'NFS 서버는 시작한 뒤 기존 클라이언트가 잠금을 되찾을 시간을 먼저 줍니다.',
     'path-lost': '멀티패스가 쓰기를 다른 경로로 옮겼습니다. 그 경로까지 끊기면 쓰기가 대기하거나 실패합니다.',
     'no-acl': '타깃은 ACL에 있는 이니시에이터 이름만 받아들입니다. /etc/iscsi/initiatorname.iscsi와 비교해 보십시오.',

@@ -6,6 +6,7 @@ import { plainId } from '../chips';
 import type { StageLevel } from '../stage-level';
 import { captionText } from '../statements/captions';
 import { detailsOf } from '../statements/details';
+import { LATENT } from '../statements/problems';
 import { leadOf } from '../statements/sentence';
 import { type Headline, isWarning } from '../statements/statement';
 import { statementsOf } from '../statements/statements';
@@ -30,6 +31,17 @@ function meaningOf(lead: Headline, language: Language): string {
   return Object.hasOwn(t.meaning, lead.kind) ? t.meaning[lead.kind as Meaning] : '';
 }
 
+/** The diagnosis explains one thing, which need not be what the headline says. */
+function isCauseAbout(lead: Headline, { health, resources }: PublicView): boolean {
+  if (lead.kind === 'fenced-mount') return false;
+  if (!health.isCauseLatent) return true;
+  if (lead.kind !== 'issue') return false;
+
+  const isOfFencing =
+    lead.issue === 'fencing-failure' || lead.subject.some((id) => entryOf(resources, id)?.isFenceDevice);
+  return LATENT.includes(lead.issue) || isOfFencing;
+}
+
 /** Undefined if the headline doesn't warn. */
 export function reasonOf(view: PublicView, language: Language, level: StageLevel = 'overview'): Reason | undefined {
   const lead = level === 'details' ? detailsOf(view).lead : leadOf(view);
@@ -37,11 +49,11 @@ export function reasonOf(view: PublicView, language: Language, level: StageLevel
 
   const title = titleOf(lead, language);
   const remarks = statementsOf(view).flatMap((each) =>
-    isWarning(each.tone) ? captionText(each, language, NOTHING_TOLD) : [],
+    isWarning(each.tone) && each.kind !== 'cause' ? captionText(each, language, NOTHING_TOLD) : [],
   );
   const texts = [
     ('problem' in lead && lead.problem?.[language]) || '',
-    view.health.cause?.[language] ?? '',
+    (isCauseAbout(lead, view) && view.health.cause?.[language]) || '',
     ...remarks,
   ];
   const findings = texts.filter(

@@ -39,6 +39,7 @@ const TOLD_BELOW: readonly HeadlineKind[] = [
   'formed',
   'locks-held',
   'writes-refused',
+  'fenced-mount',
   'awaits-grace',
   'path-lost',
   'owns-group',

@@ -2,6 +2,7 @@
 import type { Issue } from '../../../../analysis/health/state';
 import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
+import type { MachineView } from '../../../../views/cluster-view';
 import type { IssueWording, Statement } from './statement';
 import { isServing } from './verdict';
 
@@ -18,6 +19,10 @@ export const URGENT: readonly IssueWording[] = [
   'failed',
 ];
 
+/** A node whose Corosync runs without Pacemaker is drawn alike, but stays offline. */
+const isJoining = (machine?: MachineView): boolean =>
+  machine?.state === 'joining' && machine.cluster?.pacemaker === true && !machine.cluster.isLeaving;
+
 function wordingOf({ machines, account }: PublicView, { kind, node = '' }: Issue): IssueWording {
   const { fence, power } = entryOf(machines, node) ?? {};
   const fencing = account?.fencings.find(({ target }) => target === node)?.state;
@@ -26,7 +31,9 @@ function wordingOf({ machines, account }: PublicView, { kind, node = '' }: Issue
   // A node that still runs may yet fence its rival first.
   if (kind === 'fencing' && power === 'running') return 'fencing-pending';
   if (kind === 'silent' && power === 'running') return 'dropped-out';
-  return kind === 'offline' && fence && fencing === 'done' ? 'fenced' : kind;
+  if (kind !== 'offline') return kind;
+  if (fence && fencing === 'done') return 'fenced';
+  return isJoining(entryOf(machines, node)) ? 'joining' : kind;
 }
 
 /** Subjects share a statement if they have the issue on the same nodes. */
@@ -39,13 +46,15 @@ export function issueStatements(view: PublicView): Statement<'issue'>[] {
     ({ kind, subject }) => !['failure', 'barred', 'stopped'].includes(kind) || !failed.includes(subject),
   );
 
+  const joining = Object.values(view.machines).flatMap((machine) => (isJoining(machine) ? machine.name : []));
   const statements = new Map<string, Statement<'issue'>>();
   for (const each of news) {
     const issue = wordingOf(view, each);
     const same = news.filter((other) => wordingOf(view, other) === issue);
     const nodesOf = ({ subject }: Issue) => same.flatMap((other) => (other.subject === subject && other.node) || []);
 
-    const nodes = nodesOf(each);
+    // Until there is a DC, each node's own CIB has another idea of who is online.
+    const nodes = issue === 'joining' ? joining : nodesOf(each);
     const alike = same.filter((other) => nodesOf(other).join() === nodes.join());
     const subject = [...new Set(alike.flatMap((other) => other.subject ?? []))];
 

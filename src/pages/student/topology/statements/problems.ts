@@ -14,13 +14,13 @@ type Issue = Statement<'issue'>;
 /** Failures of what still runs. The judge ranks them below a node's absence, which the picture already shows. */
 const LIVE_FAILURES: readonly IssueWording[] = ['hung', 'unhealthy', 'read-only', 'address-conflict', 'error-page'];
 
-const ABSENCES: readonly IssueWording[] = ['offline', 'fenced'];
+const ABSENCES: readonly IssueWording[] = ['offline', 'joining', 'fenced'];
 
 /** States that matter less than unprotected data. */
 const MILD: readonly IssueWording[] = [...ABSENCES, 'maintenance', 'standby', 'failure', 'banned', 'fencing-off'];
 
 /** What only a later fault would bring out. */
-const LATENT: readonly IssueWording[] = [
+export const LATENT: readonly IssueWording[] = [
   'fencing-off',
   'unfenceable',
   'fence-gap',

@@ -15,7 +15,7 @@ export type Tone = 'danger' | 'bad' | 'warn' | 'good' | 'plain';
 export const isWarning = (tone: string): boolean => tone === 'danger' || tone === 'bad' || tone === 'warn';
 
 /** The judge's issues, with those about a lost node told apart by how its fencing stands. */
-export type IssueWording = Issue['kind'] | 'fenced' | 'refencing' | 'fencing-pending' | 'dropped-out';
+export type IssueWording = Issue['kind'] | 'joining' | 'fenced' | 'refencing' | 'fencing-pending' | 'dropped-out';
 
 /** How far a lab about storage has built it. */
 export type StorageStep =
@@ -87,6 +87,8 @@ interface HeadlineFacts {
   'locks-held': { holders: Names };
   /** The machines whose writes a reservation refuses. */
   'writes-refused': None;
+  /** The machines that were fenced from a disk that they still have mounted. */
+  'fenced-mount': None;
   /** NFS clients. */
   'awaits-grace': None;
   /** The machines that go on writing. */

@@ -11,6 +11,10 @@ const en = {
     machines.length > 1
       ? `${and(machines)} still run, but the disk refuses their writes`
       : `${and(machines)} still runs, but the disk refuses its writes`,
+  fencedMount: (machines: Names) =>
+    machines.length > 1
+      ? `${and(machines)} were fenced: their mounts remain, but the disk refuses their writes`
+      : `${and(machines)} was fenced: its mount remains, but the disk refuses its writes`,
   awaitsGrace: (clients: Names) => `${are(clients, 'waits', 'wait')} for the NFS server’s grace period`,
   pathLost: 'One path is down, and writes go on over another',
   noAcl: (server: string, machines: Names) => `${server} has no ACL for ${and(machines)}`,
@@ -41,6 +45,7 @@ export type StorageMessages = typeof en;
 const ko: StorageMessages = {
   locksHeld: (waiting, holders) => `${list(holders)} 펜싱이 끝날 때까지 ${list(waiting)}에서 잠금을 기다립니다`,
   writesRefused: (machines) => `${list(machines)} 노드는 켜져 있지만 디스크가 쓰기를 거부합니다`,
+  fencedMount: (machines) => `펜싱된 ${list(machines)} 노드에 마운트는 남아 있지만 디스크가 쓰기를 거부합니다`,
   awaitsGrace: (clients) => `${list(clients)}에서 NFS 서버의 유예 기간이 끝나기를 기다립니다`,
   pathLost: '경로 하나가 끊겨 다른 경로로 쓰고 있습니다',
   noAcl: (server, machines) => `${server}에 ${list(machines)}의 ACL이 없습니다`,

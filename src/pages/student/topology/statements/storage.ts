@@ -1,6 +1,7 @@
 /** What the picture of storage shows, in a sentence. */
 import type { PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
+import type { LayerView } from '../../../../views/disk-view';
 import type { Obstacle, SessionView } from '../../../../views/storage/storage-view';
 import type { Headline, Statement } from './statement';
 import { firstStorageSteps } from './storage-steps';
@@ -50,13 +51,29 @@ function onFewerPaths({ storage: { layers }, policy }: PublicView): string[] {
   return unique(maps.flatMap(({ machine, below }) => (below.filter(isDown).length === 1 ? machine : [])));
 }
 
+/** The machines that were fenced, and still have mounts. Every shared disk among those refuses them. */
+export function fencedMounts(view: PublicView): string[] {
+  const users = view.policy.showsDiagnosis ? view.disks.flatMap((disk) => disk.users) : [];
+  const isMounted = ({ mountedAt, layers }: LayerView): boolean => mountedAt !== undefined || layers.some(isMounted);
+  const mounted = users.filter(({ layers }) => layers.some(isMounted));
+
+  return unique(mounted.map(({ machine }) => machine)).filter(
+    (name) =>
+      isRunning(view, name) &&
+      entryOf(view.machines, name)?.fence?.state === 'done' &&
+      mounted.every(({ machine, isLockedOut }) => machine !== name || isLockedOut),
+  );
+}
+
 /** Writes that are refused or held back although nothing has failed on their machine. */
 export function stoppedWrites(view: PublicView): Statement[] {
-  const refused = stoppedBy(view, 'reservation');
+  const fenced = fencedMounts(view);
+  const refused = stoppedBy(view, 'reservation').filter((name) => !fenced.includes(name));
   const waiting = stoppedBy(view, 'grace');
 
   return [
     ...(refused.length > 0 ? [{ kind: 'writes-refused', tone: 'warn', subject: refused } as const] : []),
+    ...(fenced.length > 0 ? [{ kind: 'fenced-mount', tone: 'warn', subject: fenced } as const] : []),
     ...(waiting.length > 0 ? [{ kind: 'awaits-grace', tone: 'warn', subject: waiting } as const] : []),
   ];
 }

@@ -76,6 +76,7 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
 
   'locks-held': ({ subject, holders }, { storage }) => storage.locksHeld(subject, holders),
   'writes-refused': ({ subject }, { storage }) => storage.writesRefused(subject),
+  'fenced-mount': ({ subject }, { storage }) => storage.fencedMount(subject),
   'awaits-grace': ({ subject }, { storage }) => storage.awaitsGrace(subject),
   'path-lost': (_, { storage }) => storage.pathLost,
   'no-acl': ({ subject, server }, { storage }) => storage.noAcl(server, subject),

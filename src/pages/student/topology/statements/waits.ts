@@ -4,6 +4,7 @@ import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
 import { DELAYS, type WaitKind } from '../../../../views/mechanism-view';
 import type { Statement, ToldWait } from './statement';
+import { fencedMounts } from './storage';
 
 const waitsFor = ({ mechanism }: PublicView, kind: WaitKind) => mechanism.waits.filter((wait) => wait.kind === kind);
 
@@ -24,15 +25,19 @@ export function membershipWaits(view: PublicView): Statement[] {
 }
 
 /** A failure that the cluster has yet to find, and what it is doing to a service. */
-export function recoverySteps({ mechanism: { unnoticed, waits, steps }, resources }: PublicView): Statement[] {
+export function recoverySteps(view: PublicView): Statement[] {
+  const { unnoticed, waits, steps } = view.mechanism;
+  // Nobody waits for what a fenced node does on its own.
+  const fenced = fencedMounts(view);
   const failures = unnoticed
-    .filter(({ kind }) => kind === 'failure')
+    .filter(({ kind, machine }) => kind === 'failure' && !fenced.includes(machine))
     .map(({ machine, resource }): Statement => {
       const isMonitored = waits.some((wait) => wait.machine === machine && wait.subject?.split(' ')[0] === resource);
       return { kind: 'unnoticed', tone: 'warn', subject: [resource], machine, isMonitored };
     });
   const running = steps
-    .filter(({ isRunning, resource }) => isRunning && !entryOf(resources, resource)?.isFenceDevice)
+    .filter(({ isRunning, resource }) => isRunning && !entryOf(view.resources, resource)?.isFenceDevice)
+    .filter(({ machine }) => !fenced.includes(machine))
     .map((step): Statement => ({ kind: 'step', tone: 'warn', subject: [step.resource], step }));
 
   return [...failures, ...running];
@@ -57,9 +62,12 @@ const TOLD_WAITS: readonly ToldWait[] = [
 ];
 
 export function timers(view: PublicView): Statement[] {
+  const fenced = fencedMounts(view);
+  const isAwaited = ({ machine }: { machine: string }) => !fenced.includes(machine);
+
   // Machines that wait for the same thing share a statement.
   const waits = TOLD_WAITS.flatMap((wait) =>
-    [...groupBy(waitsFor(view, wait), ({ subject = '' }) => subject)].map(
+    [...groupBy(waitsFor(view, wait).filter(isAwaited), ({ subject = '' }) => subject)].map(
       ([of, same]): Statement => ({
         kind: 'wait',
         tone: 'warn',
@@ -71,7 +79,7 @@ export function timers(view: PublicView): Statement[] {
   );
 
   // These can take minutes, which is too long to keep the cause back.
-  const { cause } = view.health;
+  const cause = view.health.isCauseLatent ? undefined : view.health.cause;
   const delays = DELAYS.flatMap((delay) =>
     waitsFor(view, delay).map(
       ({ machine, subject: of = '' }): Statement => ({
@@ -86,6 +94,7 @@ export function timers(view: PublicView): Statement[] {
   );
 
   const planned = view.mechanism.steps
+    .filter(isAwaited)
     .slice(0, 1)
     .map((step): Statement => ({ kind: 'planned', tone: 'warn', subject: [step.resource], step }));
   const blocked = Object.values(view.resources).flatMap(({ id, kind, places }) =>
