@@ -23,7 +23,7 @@ export function Notice() {
         onClick={() => sessionActions.showTrouble(null)}
       />
     );
-  if (notice) return <Line text={notice} label={app.close} onClick={() => sessionActions.showNotice(null)} />;
+  if (notice) return <Line text={notice()} label={app.close} onClick={() => sessionActions.showNotice(null)} />;
   if (hasBlocks && isPaused) return <Line text={t.paused} label={t.resume} onClick={act.togglePause} />;
   if (!wait) return null;
 

@@ -10,11 +10,9 @@ const URL_LENGTH_MAX = 1_000_000;
 
 /** Continues in the student's page, in a new tab. Only that page can see saved work, so it does the asking. */
 export async function openInQuorate(): Promise<void> {
-  const t = getMessages(frameMessages);
-
   // Browsers allow a new tab only during the click.
   const tab = open();
-  if (!tab) return sessionActions.showNotice(t.noTab);
+  if (!tab) return sessionActions.showNotice(() => getMessages(frameMessages).noTab);
   tab.opener = null;
 
   const shared = await engine().ask('share', null).catch(showError);
@@ -29,5 +27,5 @@ export async function openInQuorate(): Promise<void> {
   if (href.length <= URL_LENGTH_MAX) return tab.location.replace(href);
 
   tab.close();
-  sessionActions.showNotice(t.tooLarge);
+  sessionActions.showNotice(() => getMessages(frameMessages).tooLarge);
 }

@@ -96,7 +96,7 @@ test.each([
   expect(midCommand.size).toBe(0);
   expect(running.get('node1')).toBe(next);
   expect(useHasBlocks.getState()).toBe(next !== undefined);
-  expect(sessionActions.showNotice).toHaveBeenLastCalledWith(expect.stringContaining('unclosed quote'));
+  expect(vi.mocked(sessionActions.showNotice).mock.lastCall?.[0]?.()).toContain('unclosed quote');
 });
 
 test('a block cancels an open quote from before it, but continues its own', async () => {

@@ -100,7 +100,7 @@ function cancelUnfinishedCommand(machine: string): boolean {
 
   owners.get(machine)?.cancellation.abort();
   typist.interrupt();
-  sessionActions.showNotice(getMessages(frameMessages).unfinished(machine));
+  sessionActions.showNotice(() => getMessages(frameMessages).unfinished(machine));
   return true;
 }
 
@@ -115,7 +115,7 @@ async function typeLines(block: Block, lines: readonly CommandLine[]): Promise<v
     if (signal.aborted) return;
 
     const machine = machineNamed(name);
-    if (!machine) return sessionActions.showNotice(noMachineText(name));
+    if (!machine) return sessionActions.showNotice(() => noMachineText(name));
 
     const typist = typistOf(machine);
     sessionActions.activateMachine(machine);
@@ -124,7 +124,7 @@ async function typeLines(block: Block, lines: readonly CommandLine[]): Promise<v
 
     if (owners.get(machine) !== block && cancelUnfinishedCommand(machine)) await waitForPrompt(machine, signal);
     if (signal.aborted) return;
-    if (isDown(machine)) return sessionActions.showNotice(getMessages(frameMessages).notRun(machine, text));
+    if (isDown(machine)) return sessionActions.showNotice(() => getMessages(frameMessages).notRun(machine, text));
 
     typist.enter(text);
     block.linesLeft--;

@@ -67,7 +67,7 @@ async function openSite(description: string): Promise<string | null> {
 
 async function openRun(run: string): Promise<string | null> {
   const { error, difference } = await engine().ask('replay', { run });
-  if (difference) sessionActions.showNotice(getMessages(differenceMessages).notice(difference));
+  if (difference) sessionActions.showNotice(() => getMessages(differenceMessages).notice(difference));
 
   return error === null ? null : getMessages(frameMessages).wrongRun(error);
 }

@@ -21,7 +21,7 @@ const inject = async (request: FaultRequest) => (await engine().ask('fault', req
 async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused'> {
   const { view } = useSession.getState();
   if (view.locked.includes('faults')) {
-    sessionActions.showNotice(getMessages().app.faultsLocked);
+    sessionActions.showNotice(() => getMessages().app.faultsLocked);
     return 'refused';
   }
   if (requestPrediction(request, view)) return 'asked';
@@ -54,7 +54,7 @@ export const act = {
   inject,
   async customers(running: boolean) {
     const problem = await engine().ask('customers', { running }).catch(showError);
-    if (problem) sessionActions.showNotice(problem[useSettings.getState().language]);
+    if (problem) sessionActions.showNotice(() => problem[useSettings.getState().language]);
   },
   power: (machine: string, action: PowerAction) => fault({ kind: 'power', machine, action }),
   speed: (speed: Speed) => void engine().ask('speed', { speed }).catch(showError),

@@ -11,6 +11,10 @@ import { engine, engineStarted, onEngineDeath } from './engine';
 
 /** Maximum number of history entries held in the page. */
 const HISTORY_MAX = 2_000;
+const BRIEF_NOTICE_MS = 10_000;
+
+/** It is worded each time it is drawn, so that it follows the language. */
+type Notice = () => string;
 
 type Exam =
   | { readonly state: 'running'; readonly tiles: readonly TestTile[]; readonly isSettling?: true }
@@ -53,7 +57,7 @@ export interface Session {
   /** How far the set-up of an imported lab's machines has come, from 0 to 1. */
   readonly setupProgress?: number;
   /** Shown below the workspace until it is clicked. */
-  readonly notice: string | null;
+  readonly notice: Notice | null;
   /** Number of changes sent to the engine. The view reports how many of them have been saved. */
   readonly actions: number;
   /** Those that the status line reports on: all but the keys of the last moment. */
@@ -91,7 +95,12 @@ export const sessionActions = {
   select: (selection: Selection) => useSession.setState({ selection }),
   activateMachine: (activeMachine: string) => useSession.setState({ activeMachine }),
   setUnseen: (unseen: Session['unseen']) => useSession.setState({ unseen }),
-  showNotice: (notice: string | null) => useSession.setState({ notice }),
+  showNotice: (notice: Notice | null) => useSession.setState({ notice }),
+  /** For a confirmation, which does no harm if it is missed. */
+  showBriefNotice(notice: Notice): void {
+    useSession.setState({ notice });
+    setTimeout(() => useSession.getState().notice === notice && useSession.setState({ notice: null }), BRIEF_NOTICE_MS);
+  },
   showTrouble: (trouble: Trouble | null) => useSession.setState({ trouble }),
   showExam: (exam: Exam | null) => useSession.setState({ exam }),
   showRestored: (restored: RestoredWork | null) => useSession.setState({ restored }),
@@ -179,7 +188,7 @@ function announceUnsimulated(entries: readonly HistoryEntry[]): void {
   const facts = entries.findLast(({ kind }) => kind === 'setting.not-simulated')?.facts;
   if (!facts) return;
   useSession.setState({
-    notice: getMessages().status.notSimulated(String(facts.what), String(facts.alternative ?? '')),
+    notice: () => getMessages().status.notSimulated(String(facts.what), String(facts.alternative ?? '')),
   });
 }
 
@@ -187,11 +196,13 @@ function announceLostFiles(entries: readonly HistoryEntry[]): void {
   const losses = entries.filter(({ kind }) => kind === 'files.lost');
   if (losses.length === 0) return;
 
-  const { filesLost, repeatChanges } = getMessages().status;
-  const sentences = losses.map(({ machine, facts }) =>
-    filesLost(machine ?? '', String(facts.path), Number(facts.others)),
-  );
-  useSession.setState({ notice: [...sentences, repeatChanges].join(' ') });
+  sessionActions.showNotice(() => {
+    const { filesLost, repeatChanges } = getMessages().status;
+    const sentences = losses.map(({ machine, facts }) =>
+      filesLost(machine ?? '', String(facts.path), Number(facts.others)),
+    );
+    return [...sentences, repeatChanges].join(' ');
+  });
 }
 
 function receive(notice: EngineNotice): void {

@@ -10,6 +10,6 @@ export function showError(error: unknown): void {
     return;
   }
   const message = error instanceof Error ? error.message : String(error);
-  if (message === SITTING_NOT_COPIED) sessionActions.showNotice(getMessages().app.sittingNotCopied);
+  if (message === SITTING_NOT_COPIED) sessionActions.showNotice(() => getMessages().app.sittingNotCopied);
   else sessionActions.showTrouble({ kind: 'failure', message, detail: '' });
 }

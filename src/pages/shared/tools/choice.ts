@@ -17,5 +17,5 @@ export const useChosenTools = (): ToolSetName => useSyncExternalStore(subscribe,
 /** Gives the open lab or cluster a tool set, or says why it keeps another. */
 export async function applyTools(tools: ToolSetName): Promise<void> {
   const kept = await engine().ask('tools.apply', { tools });
-  if (kept) sessionActions.showNotice(getMessages(toolMessages).kept[kept.because](versionsText(kept.tools)));
+  if (kept) sessionActions.showNotice(() => getMessages(toolMessages).kept[kept.because](versionsText(kept.tools)));
 }

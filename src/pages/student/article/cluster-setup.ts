@@ -31,7 +31,7 @@ async function enterCluster(open: () => Promise<unknown>): Promise<void> {
   });
 
   await whenSettled();
-  if (left.labId !== null && left.hasWork) sessionActions.showNotice(getMessages(articleMessages).labSaved);
+  if (left.labId !== null && left.hasWork) sessionActions.showBriefNotice(() => getMessages(articleMessages).labSaved);
 }
 
 /**

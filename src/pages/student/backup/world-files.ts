@@ -21,7 +21,8 @@ export async function exportWorld(): Promise<void> {
     new Uint8Array(bytes),
     'application/gzip',
   );
-  if (useSession.getState().view.playback) sessionActions.showNotice(getMessages(finaleMessages).exportedOwn);
+  if (useSession.getState().view.playback)
+    sessionActions.showBriefNotice(() => getMessages(finaleMessages).exportedOwn);
 }
 
 /** Opens a file picker and then the chosen file. */

@@ -14,7 +14,7 @@ export function Notices() {
     <>
       {notice && (
         <button type="button" className="status-notice" onClick={() => sessionActions.showNotice(null)}>
-          <span role="status">{notice}</span> <span aria-hidden="true">×</span>
+          <span role="status">{notice()}</span> <span aria-hidden="true">×</span>
         </button>
       )}
       {reason !== null && (

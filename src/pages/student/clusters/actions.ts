@@ -26,7 +26,7 @@ export async function copyCluster(id: string, name: string): Promise<void> {
 
   saveScreens();
   for (const [terminal, screen] of Object.entries(screens.allOf(id))) screens.save(copy.id, terminal, screen);
-  sessionActions.showNotice(getMessages(clusterMessages).copied(copy.name[useSettings.getState().language]));
+  sessionActions.showBriefNotice(() => getMessages(clusterMessages).copied(copy.name[useSettings.getState().language]));
 }
 
 export async function deleteCluster(id: string): Promise<void> {

@@ -19,12 +19,14 @@ interface ShareStatus {
 
 const useStore = activityStore<{ shared: ShareStatus | null }>(() => ({ shared: null }));
 
+let differenceNotice: (() => string) | null = null;
+
 // The status is about one world, which a reset, an undo or an import replaces.
 useSession.subscribe(({ entering, notice }, before) => {
   const { shared } = useStore.getState();
   if (!entering || before.entering || !shared || shared.message === 'playing') return;
   useStore.setState({ shared: null });
-  if (notice === shared.detail) sessionActions.showNotice(null);
+  if (notice === differenceNotice) sessionActions.showNotice(null);
 });
 
 /** The result of the last attempt to share or open a run. */
@@ -52,8 +54,9 @@ export async function openSharedRun(run: string): Promise<void> {
     if (answer.error === null) forgetScreens();
     return answer;
   });
-  const notice = difference ? differenceMessages[useSettings.getState().language].notice(difference) : null;
-  sessionActions.showNotice(notice);
+  differenceNotice = difference ? () => differenceMessages[useSettings.getState().language].notice(difference) : null;
+  sessionActions.showNotice(differenceNotice);
+  const notice = differenceNotice?.();
   // Drop the link from the URL, so that a reload resumes the work instead of replaying.
   if (error === null) history.replaceState(null, '', location.pathname + location.search);
   if (error !== null) setStatus('notOpened', error);

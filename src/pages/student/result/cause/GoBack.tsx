@@ -1,5 +1,5 @@
 import type { Command } from '../../../../analysis/diagnosis/cause';
-import { useMessages } from '../../../messages';
+import { getMessages, useMessages } from '../../../messages';
 import { TypedLine } from '../../../shared/cause/CauseCard';
 import { showError } from '../../../shared/state/actions';
 import { engine } from '../../../shared/state/engine';
@@ -33,8 +33,8 @@ export function GoBack({ way: { line, isLoss }, blamed, onDone }: Props) {
     showText();
 
     const isSameLine = undone.machine === line.machine && undone.text === line.text.trim();
-    const notice = isSameLine ? t.wentBack : t.wentFurtherBack;
-    sessionActions.showNotice(notice(undone.machine, undone.text));
+    const notice = isSameLine ? 'wentBack' : 'wentFurtherBack';
+    sessionActions.showNotice(() => getMessages(causeMessages)[notice](undone.machine, undone.text));
   };
 
   return (

@@ -84,7 +84,7 @@ test('going back leaves the result, and tells the way to the later work', async 
   await userEvent.click(screen.getByRole('button', { name: 'Go back to before this line' }));
   expect(ask).toHaveBeenCalledWith('loss.undo', { blamed: DISCARD });
   expect(useResultView.getState().isWanted).toBe(false);
-  expect(useSession.getState().notice).toContain('Undo returns to your later work');
+  expect(useSession.getState().notice?.()).toContain('Undo returns to your later work');
 });
 
 test.each([
@@ -121,7 +121,7 @@ test('going back over a paste names its first line', async () => {
   ask.mockResolvedValue({ machine: 'node1', text: 'drbdadm disconnect r0' });
 
   await userEvent.click(screen.getByRole('button', { name: 'Go back to before this line' }));
-  expect(useSession.getState().notice).toContain('undone together, so you are back before “drbdadm disconnect r0”');
+  expect(useSession.getState().notice?.()).toContain('undone together, so you are back before “drbdadm disconnect r0”');
 });
 
 test('the first card quotes the line that lost data if it has none of its own', async () => {
