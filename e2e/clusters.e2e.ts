@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { accessibilityProblems } from './axe';
 import { downloaded } from './class';
@@ -20,6 +21,7 @@ test('a cluster is named, copied, left for a checkpoint and a lab, and comes bac
   await clusters.enterName('Save a copy…', NAME);
   await expect(page.locator('.status-notice')).toContainText(NAME);
   await type('touch second');
+  await expect(page.locator('.status-notice')).toHaveCount(0);
 
   await page.goto('./#cluster=trio');
   await expect(clusters.switcher).toHaveText('Three nodes with fencing');
@@ -35,7 +37,7 @@ test('a cluster is named, copied, left for a checkpoint and a lab, and comes bac
   await clusters.expectNames(['Mine', 'Three nodes with fencing', NAME]);
 
   await clusters.switchTo('Mine');
-  await expect.poll(() => student.screen('node1')).toContain('touch second');
+  await expect.poll(() => student.screen('node1')).toMatch(/touch second.*Cluster reopened/s);
   await clusters.switchTo(NAME);
   await expect.poll(() => student.screen('node1')).not.toContain('touch second');
   await expect.poll(() => student.screen('node1')).toContain('touch first');
@@ -74,7 +76,7 @@ test('a backup adds a cluster with its text beside the one that has changed sinc
 
   const choosing = page.waitForEvent('filechooser');
   await (await student.menuItem('Open a backup')).click();
-  await (await choosing).setFiles({ name: 'all.quorate.zip', mimeType: '', buffer });
+  await (await choosing).setFiles({ name: 'renamed.json', mimeType: '', buffer });
   await expect(page.locator('.work-report')).toContainText('Two nodes (2): added', { timeout: 60_000 });
 
   await page.locator('.site-workspace').click();
@@ -82,6 +84,30 @@ test('a backup adds a cluster with its text beside the one that has changed sinc
   await clusters.switchTo('Two nodes (2)');
   await expect.poll(() => student.screen('node1')).not.toContain('touch later');
   await expect.poll(() => student.screen('node1')).toContain('touch saved');
+});
+
+test('a cluster’s backup has its name, and a refused file opens nothing', async ({ page, browser }) => {
+  const student = new Student(page);
+  await student.open('en', { address: './#cluster=pair' });
+  await new Clusters(page).enterName('Rename…', '부산 Monday: 1/2');
+  const downloading = page.waitForEvent('download');
+  await (await student.menuItem('Download a backup')).click();
+  const download = await downloading;
+  expect(download.suggestedFilename()).toMatch(/^quorate-부산-Monday-1-2-\d{8}-\d{4}\.json\.gz$/);
+
+  const home = await browser.newPage({ locale: 'en' });
+  const open = async (buffer: Buffer) => {
+    const choosing = home.waitForEvent('filechooser');
+    await home.locator('.work-buttons button').last().click();
+    await (await choosing).setFiles({ name: 'one.json', mimeType: '', buffer });
+  };
+  await home.goto('./#skills');
+  await open(Buffer.from('{}'));
+  await home.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
+  await expect(home).toHaveURL(/#skills$/);
+
+  await open(readFileSync(await download.path()));
+  await expect(new Clusters(home).switcher).toHaveText('부산 Monday: 1/2');
 });
 
 test('on a phone, a long name leaves room for the top bar, and the Sandbox page lists it', async ({ page }) => {

@@ -198,7 +198,7 @@ export interface Requests {
   erratum: { params: { outcome: Failure | Success; added: string | null }; answer: Note | null };
   /** A gzipped world. */
   export: { params: { page: unknown } | null; answer: Uint8Array };
-  /** A file without a lab becomes a cluster, which is called `name`. */
+  /** A file without a lab becomes a cluster, which is called `name` unless the file has its name. */
   import: { params: { bytes: Uint8Array<ArrayBuffer>; name?: string }; answer: ImportAnswer };
   /** The saved text that could not be read. */
   'broken.export': { params: null; answer: string | null };

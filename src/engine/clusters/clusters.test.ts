@@ -10,6 +10,7 @@ import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import { sharedLock } from '../persistence/teststore';
+import { packWorld } from '../persistence/world-file';
 import type { StoredData, WorldStore } from '../persistence/world-store';
 import { collectWork } from '../portfolio/collect';
 import { type Portfolio, readPortfolio } from '../portfolio/file';
@@ -164,7 +165,7 @@ test('a link and a file open their own clusters, once each', async () => {
     await tab.ask('replay', { run });
     await tab.ask('import', { bytes, name: 'monday' });
   }
-  expect([tab.names(), tab.files()]).toEqual([['monday', 'Shared cluster', 'My cluster'], ['one']]);
+  expect([tab.names(), tab.files()]).toEqual([['My cluster (2)', 'Shared cluster', 'My cluster'], ['one']]);
   await tab.switchTo('My cluster');
   expect(tab.files()).toEqual(['one', 'two']);
 });
@@ -312,9 +313,13 @@ test('restoring adds a cluster beside the one that is there, and only once', asy
   expect(home.files()).toEqual(['one']);
 });
 
+/** As releases before 2.0.0 wrote it. */
+const namelessFile = ({ engine }: Awaited<ReturnType<typeof openTab>>) =>
+  new Uint8Array(packWorld(engine.simulation.closed()));
+
 test('a cluster that began with a file comes back with its undo steps, and a damaged one is reported', async () => {
   const [school, home] = [await openTab(), await openTab()];
-  await school.ask('import', { bytes: new Uint8Array(await school.ask('export', null)), name: 'monday' });
+  await school.ask('import', { bytes: namelessFile(school), name: 'monday' });
   await school.touch('one');
   const file = await school.saveAll();
   const damaged = { id: 'cluster:x', name: { en: 'x', ko: 'x' }, text: '{"format":' };
@@ -381,7 +386,7 @@ test('a file’s undone work is restored although this browser has the rest', as
 
 test('a file’s work is restored beside a cluster whose history no longer reaches back to it', async () => {
   const [school, home] = [await openTab(), await openTab()];
-  await school.ask('import', { bytes: new Uint8Array(await school.ask('export', null)), name: 'monday' });
+  await school.ask('import', { bytes: namelessFile(school), name: 'monday' });
   await mergeWork(home.labs, factory, await school.saveAll());
   await school.touch('one');
   await home.touch('two');

@@ -3,6 +3,7 @@ import { recover } from '../../kernel/expected-errors';
 import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { runOf, runSchema } from '../class/run';
+import { withClusterName } from '../clusters/name-in-file';
 import { isOutdated } from '../exam/tested-work';
 import { attemptOf } from '../labs/attempt';
 import { fingerprint } from '../replay/fingerprint';
@@ -54,14 +55,14 @@ export function backupOf({ world, moment, undo, redo = [], exam, learner }: LabS
   return { run, ...fields };
 }
 
-/** The current world as a file, with its lab and work. A cluster's has only the machines, since labs and embedded clusters start from it. */
+/** The current world as a file, with its lab and work. A cluster's has only its machines and name, since labs and embedded clusters start from it. */
 export async function packBackup(labs: ImportedLabs, page?: unknown): Promise<Uint8Array> {
   const { engine } = labs;
   const { persistence } = engine;
   refuseSittingCopy(engine.lab);
   await persistence.restore(engine.lab);
   const { closedWorld, moment } = await persistence.snapshot();
-  if (!closedWorld.lab) return packWorld(closedWorld);
+  if (!closedWorld.lab) return packWorld(withClusterName(closedWorld, persistence.clusters.open?.name));
 
   const { checkpoints, exam, learner, progress } = persistence;
   const state = { moment, undo: checkpoints.all, redo: checkpoints.undone, exam, learner };

@@ -1,5 +1,6 @@
 import { SavedWorldError, type WorldDefect } from '../../simulation/saved-world';
 import type { World } from '../../world/world';
+import { clusterNameIn } from '../clusters/name-in-file';
 import { givenName } from '../clusters/names';
 import { openWorld } from '../clusters/switching';
 import type { SimulationFactory } from '../ports';
@@ -9,7 +10,7 @@ import type { ImportedLabs } from './imported-labs';
 import { restoreBackup, type WorkSource } from './restore-backup';
 import { unpackWorld } from './world-file';
 
-/** Opens the world of a file: as the work in its lab, or else as a cluster called `name`. A file that fails any check changes nothing. */
+/** Opens the world of a file: as the work in its lab, or else as a cluster, called `name` if it has none. A file that fails any check changes nothing. */
 export async function importWorld(
   bytes: Uint8Array<ArrayBuffer>,
   factory: SimulationFactory,
@@ -32,7 +33,7 @@ export async function importWorld(
       restored: await restoreBackup(labs.engine, { lab: world.lab.id, world, text }, source),
     };
 
-  const order = { source: `file/${fingerprint(text)}`, name: givenName(name) };
+  const order = { source: `file/${fingerprint(text)}`, name: clusterNameIn(text) ?? givenName(name) };
   await openWorld(labs.engine, order, { world, label: 'import' });
   return { error: null };
 }

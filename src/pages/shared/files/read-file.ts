@@ -13,3 +13,9 @@ export async function bytesOf(file: File, length = Infinity): Promise<Uint8Array
     throw error instanceof DOMException ? new InaccessibleFileError(file.name) : error;
   }
 }
+
+/** What a file is packed as, by its first bytes, since anyone may rename it. Rejects with InaccessibleFileError. */
+export async function packingOf(file: File): Promise<'zip' | 'gzip' | null> {
+  const start = String.fromCharCode(...(await bytesOf(file, 2)));
+  return start === 'PK' ? 'zip' : start === '\x1f\x8b' ? 'gzip' : null;
+}

@@ -1,14 +1,28 @@
 import { getMessages } from '../../messages';
 import { chooseFile } from '../../shared/files/choose-file';
 import { download } from '../../shared/files/download';
-import { bytesOf } from '../../shared/files/read-file';
+import { bytesOf, packingOf } from '../../shared/files/read-file';
 import { mayLeaveMachines, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { sessionActions, useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { finaleMessages } from '../finale/messages';
+import { showWorkspace } from '../pages';
 
 const timestamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').replace('T', '-');
+
+/** The open cluster's name or the lab's id, in letters that every file system takes. */
+function workName(): string {
+  const { cluster, labId, world } = useSession.getState().view;
+  const name = cluster?.name[useSettings.getState().language] ?? labId ?? '';
+  return (
+    name
+      .match(/[\p{L}\p{M}\p{N}]+/gu)
+      ?.join('-')
+      .match(/^.{1,50}/u)?.[0] ?? world
+  );
+}
 
 /** Downloads the current world as a file. That of a lab is a backup of the work in it. */
 export async function exportWorld(): Promise<void> {
@@ -16,11 +30,7 @@ export async function exportWorld(): Promise<void> {
   const page = lab && (await import('../learner-data/page-state')).labState(lab);
   const bytes = await engine().ask('export', { page }).catch(showError);
   if (!bytes) return;
-  download(
-    `quorate-${useSession.getState().view.world}-${timestamp()}.json.gz`,
-    new Uint8Array(bytes),
-    'application/gzip',
-  );
+  download(`quorate-${workName()}-${timestamp()}.json.gz`, new Uint8Array(bytes), 'application/gzip');
   if (useSession.getState().view.playback)
     sessionActions.showBriefNotice(() => getMessages(finaleMessages).exportedOwn);
 }
@@ -30,8 +40,13 @@ export function importWorld(): void {
   chooseFile('.json,.gz,.zip,application/json,application/gzip', openWorldFile);
 }
 
+/** Opens the file of all work, or the backup of one lab or cluster at its machines. A refused file leaves the page as it is. */
 export async function openWorldFile(file: File): Promise<void> {
-  if (/\.zip$/i.test(file.name)) return (await import('../portfolio/opening')).openWorkFile(file);
+  const packing = await packingOf(file).catch(showError);
+  if (packing === undefined) return;
+  // Only its name tells what a damaged file was meant to be.
+  if (packing === 'zip' || (packing === null && /\.zip$/i.test(file.name)))
+    return (await import('../portfolio/opening')).openWorkFile(file);
   if (!mayLeaveMachines()) return;
   const open = async () => {
     const name = file.name.replace(/(\.json)?(\.gz)?$/i, '');
@@ -42,6 +57,7 @@ export async function openWorldFile(file: File): Promise<void> {
       (await import('../learner-data/page-state')).restoreLabState(restored.lab, restored.page);
       sessionActions.showRestored(restored);
     }
+    if (answer.error === null) showWorkspace();
     return answer;
   };
   const answer = await prepareWorld(open, 'file').catch(showError);

@@ -8,6 +8,11 @@ test('a work file is recognised even when renamed and cut short', async () => {
   expect(await kindOf([{ path: 'monday.zip', file: new File([bytes.slice(0, 100)], 'monday.zip') }])).toBe('work');
 });
 
+test('a work file is recognised under the name of a world', async () => {
+  const bytes = new Uint8Array(packPortfolio({ name: 'Kim', open: null, marks: {}, backups: [], results: [] }));
+  expect(await kindOf([{ path: 'all.json', file: new File([bytes], 'all.json') }])).toBe('work');
+});
+
 test.each(['notes', 'lab.zip'])('%s is reported by name if it was deleted after the drop', async (path) => {
   const file = new File([], path);
   file.arrayBuffer = () => Promise.reject(new DOMException('gone', 'NotFoundError'));

@@ -3,7 +3,7 @@ import type { ChosenFile } from '../../../engine/incident/protocol';
 import { GIVEN_BYTES_MAX } from '../../../incidents/limits';
 import { LabError } from '../../../lab/format/problem';
 import { zipEntries } from '../../../lab/format/zip';
-import { bytesOf } from '../../shared/files/read-file';
+import { bytesOf, packingOf } from '../../shared/files/read-file';
 
 const LAB = /(^|[/\\])lab\.ya?ml$/i;
 const WORK = /(^|[/\\])quorate-work\.json$|\.quorate( ?\(\d+\))?\.zip$/i;
@@ -22,7 +22,7 @@ export async function kindOf(
   const [first] = files;
   if (!first) return null;
   const isAlone = files.length === 1;
-  if (isAlone && WORLD.test(first.path)) return 'world';
+  if (isAlone && WORLD.test(first.path) && (await packingOf(first.file)) !== 'zip') return 'world';
   if (first.file.size > GIVEN_BYTES_MAX) return 'incident';
   const paths = isAlone && /\.zip$/i.test(first.path) ? await pathsInZip(first.file) : files.map(({ path }) => path);
   if ([first.path, ...paths].some((path) => WORK.test(path))) return 'work';

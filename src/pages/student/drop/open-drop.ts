@@ -52,8 +52,8 @@ export async function openDrop(drop: Drop): Promise<void> {
     return uploadFiles(drop.machine, drop.files, kind === 'incident' ? openIncident : undefined);
   }
   if (kind === 'incident') return openIncident();
-  showWorkspace();
   if (kind === 'world' && files[0]) return openWorldFile(files[0].file);
+  showWorkspace();
   // The lab reader says best what is wrong with anything else.
   await (await import('../lab/import-lab')).openDropped(drop.entries);
 }
