@@ -69,10 +69,9 @@ function returnToCluster(id: string): void {
 
 /** Turns the open chapter into slides, or back into an article. */
 function followPresenting(isPresenting: boolean): void {
-  if (!new URLSearchParams(location.hash.slice(1)).has('course')) return;
-
-  if (!isPresenting) dropFromAddress('present');
-  if (pageOf(location.hash) !== usePage.getState().page) navigate(location.hash);
+  const address = new URLSearchParams(location.hash.slice(1));
+  if (!isPresenting && address.has('present')) dropFromAddress('present');
+  if (address.has('course') && pageOf(location.hash) !== usePage.getState().page) navigate(location.hash);
 }
 
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */

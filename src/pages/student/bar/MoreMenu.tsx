@@ -11,6 +11,8 @@ import type { MenuItem } from '../../shared/ui/PopupMenu';
 import { useNarrow } from '../../shared/ui/use-narrow';
 import { exportWorld, importWorld } from '../backup/world-files';
 import { useClassroom, useMayHandIn } from '../classroom/classroom';
+import { usePresenting } from '../classroom/presenting';
+import { PRESENTER_MODE, togglePresenting } from '../classroom/toggle-presenting';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { closeTimeline, openExtra, openTimeline } from '../dock/panels';
 import { isRearranged, resetLayout } from '../dock/reset-layout';
@@ -60,6 +62,7 @@ export function MoreMenu({ openKeys, hasPlaces }: { openKeys: () => void; hasPla
           run: () => set({ fontSize: fontSize - FONT_SIZE_STEP }),
         },
         { label: t.settings.screenReader, checked: screenReader, run: () => set({ screenReader: !screenReader }) },
+        { label: translate(PRESENTER_MODE), checked: usePresenting.getState(), run: togglePresenting },
         { label: t.settings.fullScreen, note: 'F11', run: () => void document.documentElement.requestFullscreen() },
         ...(!isNarrow && isRearranged() ? [{ label: t.dock.reset, run: resetLayout }] : []),
       ]),

@@ -223,6 +223,7 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
   'quorate.running-exam': SIGN_IN,
 
   'quorate.page': THIS_SCREEN,
+  'quorate.presenting': THIS_SCREEN,
   'quorate.screen-order': THIS_SCREEN,
   'quorate.settings': THIS_SCREEN,
   'quorate.work-here': THIS_SCREEN,

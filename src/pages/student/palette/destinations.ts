@@ -1,8 +1,8 @@
 import { inBoth, type Translated } from '../../../text/translated';
-import { usePresenting } from '../classroom/presenting';
+import { PRESENTER_MODE, togglePresenting } from '../classroom/toggle-presenting';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra, openFaults } from '../dock/panels';
-import { navigate, PAGES, showWorkspace, usePage } from '../pages';
+import { navigate, PAGES, showWorkspace } from '../pages';
 import { PAGE_KEYWORDS, searchMessages } from './search-messages';
 
 interface Destination {
@@ -18,12 +18,6 @@ const inWorkspace = (run: () => void) => () => {
   showWorkspace();
   run();
 };
-
-/** An open chapter stays in the address, and becomes slides. */
-function togglePresenting(): void {
-  if (usePage.getState().page !== 'course') showWorkspace();
-  usePresenting.setState((on) => !on);
-}
 
 type SearchedPage = keyof typeof PAGE_KEYWORDS;
 
@@ -49,7 +43,7 @@ export const DESTINATIONS: readonly Destination[] = [
   { title: PAGES.instructors.title, run: () => navigate('#instructors') },
   { title: titleOf('checkpoints'), run: () => navigate('#sandbox&class') },
   { title: titleOf('classDrills'), run: () => navigate('#drill&class') },
-  { title: titleOf('presenter'), run: togglePresenting },
+  { title: PRESENTER_MODE, run: togglePresenting },
   // The single-file build has no other pages to link to.
   ...(location.protocol === 'file:'
     ? []
