@@ -4,6 +4,7 @@ import { getMessages } from '../../messages';
 import { afterFirstScreen } from '../state/first-screen';
 import { editorTexts, hasUnsavedInput, useTab } from '../state/saving';
 import { screens } from './screens';
+import type { SessionNotes } from './session-notes';
 
 /** Number of scrollback lines restored after a reload. */
 const SAVED_LINES = 200;
@@ -56,8 +57,13 @@ export class SavedScreen {
     });
   }
 
-  /** Shows the screen of `lab`, followed by `note`. With a note, another activity's screen begins empty. */
-  show(lab: string | null, activity: string | null, note: string | null): void {
+  /** Whether it shows this work already. */
+  isOf(lab: string | null, activity: string | null): boolean {
+    return this.#lab === lab && this.#activity === activity;
+  }
+
+  /** Shows the screen of `lab`, followed by a note. In a replaced world, another activity's screen begins empty. */
+  show(lab: string | null, activity: string | null, { replaced: note, returned, reloaded }: SessionNotes): void {
     const left = this.#lab;
     // The studio's and embedded clusters have no id.
     const isOtherCluster = lab === null && left === null && activity !== this.#activity;
@@ -72,11 +78,10 @@ export class SavedScreen {
       if (left !== lab || !added) this.#xterm.write('', () => this.#save(left));
       this.#xterm.write(FULL_RESET);
     }
-    const t = getMessages().terminal;
     const screen = lab === null ? null : screens.load(lab, this.#machine);
-    if (added) this.#xterm.write(added + noteLine(note ?? t.returned));
+    if (added) this.#xterm.write(added + noteLine(note ?? returned));
     else if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
-    else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
+    else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? reloaded : returned));
   }
 
   /** Saves the screen now, instead of when it is left. */

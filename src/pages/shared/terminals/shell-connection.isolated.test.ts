@@ -13,6 +13,7 @@ vi.mock('../state/engine', () => ({
 }));
 vi.mock('../state/entry', () => ({ isFromFile: () => false }));
 vi.mock('../state/session', () => ({ useSession: { getState: () => session } }));
+vi.mock('../state/settings', () => ({}));
 vi.mock('../state/activity', () => ({ onActivityEnd: () => {} }));
 vi.mock('../state/first-screen', () => ({}));
 vi.mock('../state/saving', () => ({}));

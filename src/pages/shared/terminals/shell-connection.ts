@@ -5,30 +5,18 @@ import type { TerminalReader } from '../../../shell/terminal';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
-import { isFromFile, isNewWorld, redoneStep, undoneStep } from '../state/entry';
+import { isFromFile } from '../state/entry';
 import { useSession } from '../state/session';
-import { stepName } from '../state/step-name';
 import { OutputPacer } from './output-pacer';
 import { noteLine, SavedScreen } from './saved-screen';
 import { screenOwner } from './screens';
+import { sessionNotes } from './session-notes';
 import { type TerminalName, terminalKey } from './terminal-name';
 
 /** A shell that shows no prompt, such as one whose profile asks a question, gets the waiting keys after this long. */
 const PROMPT_TIMEOUT_MS = 3_000;
 
 type CloseReason = Extract<EngineNotice, { kind: 'terminal.closed' }>['why'];
-
-const STEP_LENGTH_MAX = 120;
-
-function replacementNote(): string {
-  const t = getMessages().terminal;
-  const step = undoneStep() ?? redoneStep();
-  if (step === null) return isNewWorld() ? t.prepared : t.replaced;
-  // A command may hold line ends and escape sequences, which must not reach the screen.
-  const line = step.replace(/\p{Cc}+/gu, ' ');
-  const note = redoneStep() === null ? t.undone : t.redone;
-  return note(stepName(step, t) ?? (line.length > STEP_LENGTH_MAX ? `${line.slice(0, STEP_LENGTH_MAX)}…` : line));
-}
 
 interface ShellEvents {
   /** Output has been written to the screen. */
@@ -56,6 +44,8 @@ export class ShellConnection {
   #held: EngineNotice[] = [];
   /** Whether the last shell ended because its world was replaced. */
   #isReplaced = false;
+  /** Whether the world was replaced while there was no shell to end, as on a machine that is off. */
+  #isReplacedUnseen = false;
   /** Output that was on its way when the terminal was closed is dropped. */
   #isHungUp = false;
   #promptTimeout: ReturnType<typeof setTimeout> | undefined;
@@ -70,6 +60,9 @@ export class ShellConnection {
       if (this.#state === 'starting' || this.#state === 'ready') this.#sendSize();
     });
     engine().listen((notice) => {
+      // One that takes long is only announced, and may fail.
+      if (notice.kind === 'world.changing' && !notice.takesLong)
+        this.#isReplacedUnseen ||= this.#state === 'none' && !this.#isHungUp;
       if (!('terminal' in notice) || notice.terminal !== id || this.#isHungUp) return;
       if (useSession.getState().entering) this.#held.push(notice);
       else this.#receive(notice);
@@ -134,10 +127,12 @@ export class ShellConnection {
   }
 
   #showScreen(): void {
-    const note = this.#isReplaced ? replacementNote() : null;
-    this.#isReplaced = false;
     const { view, activity } = useSession.getState();
-    this.screen.show(screenOwner(view), activity, note);
+    const owner = screenOwner(view);
+    const isReplaced = this.#isReplaced || (this.#isReplacedUnseen && this.screen.isOf(owner, activity));
+    this.#isReplaced = false;
+    this.#isReplacedUnseen = false;
+    this.screen.show(owner, activity, sessionNotes(isReplaced, this.isRunning));
   }
 
   async #open(): Promise<void> {

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
 import { stepName } from '../../shared/state/step-name';
 import { Icon } from '../../shared/ui/icons';
 import { useNarrow } from '../../shared/ui/use-narrow';
@@ -9,6 +10,7 @@ import { useNarrow } from '../../shared/ui/use-narrow';
 /** They appear together. Otherwise Redo would move under the pointer that has just pressed Undo. */
 export function UndoButtons() {
   const t = useMessages();
+  const language = useSettings((settings) => settings.language);
   const undo = useSession(({ view }) => (view.playback?.isDebugging ? view.playback.undo : view.undo?.label));
   const redo = useSession(({ view }) => (view.playback?.isDebugging ? view.playback.redo : view.redo));
   const isWatching = useSession(
@@ -16,7 +18,7 @@ export function UndoButtons() {
   );
   if (!undo && !redo && !isWatching) return null;
 
-  const nameOf = (step: string) => stepName(step, t.terminal) ?? step;
+  const nameOf = (step: string) => stepName(step, t.terminal, language) ?? step;
   const undoEffect = isWatching ? t.undo.leave : undo && t.undo.what(nameOf(undo));
   const redoEffect = !isWatching && redo ? t.undo.redoWhat(nameOf(redo)) : undefined;
 
