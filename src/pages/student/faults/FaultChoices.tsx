@@ -1,4 +1,13 @@
-import { createContext, type ReactNode, use, useId, useState } from 'react';
+import {
+  createContext,
+  type Dispatch,
+  type ReactNode,
+  type SetStateAction,
+  use,
+  useEffect,
+  useId,
+  useState,
+} from 'react';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { PresetName } from '../../../faults/fault';
 import { presetMessages } from '../../../faults/messages';
@@ -19,7 +28,7 @@ const PROCESS_AGENTS = /^(systemd|service):|:(apache|nginx)$/;
 type Choice = readonly [text: readonly [name: string, what: string], fault: FaultRequest];
 
 /** Takes the sentence of the button that is pointed at or has the focus. */
-const Preview = createContext<(what: string) => void>(() => undefined);
+const Preview = createContext<Dispatch<SetStateAction<string>>>(() => undefined);
 
 const useAllowedKinds = () => useSession(({ view }) => allowedKinds(view));
 
@@ -149,6 +158,10 @@ export function FaultChoices({ hasCluster, startsWithPeer }: Props) {
   );
 }
 
+/** Cut the power and Power on are one button, which keeps the focus. */
+const keyOf = (fault: FaultRequest): string =>
+  JSON.stringify(fault.kind === 'power' && fault.action === 'on' ? { ...fault, action: 'off' } : fault);
+
 function Group({ title, choices, children }: { title: string; choices: readonly Choice[]; children?: ReactNode }) {
   const allowed = useAllowedKinds();
   const shown = choices.filter(([, fault]) => !allowed || isAllowed(fault, allowed));
@@ -159,7 +172,7 @@ function Group({ title, choices, children }: { title: string; choices: readonly 
       <div className="fault-choices">
         {children}
         {shown.map((choice) => (
-          <ChoiceButton key={JSON.stringify(choice[1])} choice={choice} />
+          <ChoiceButton key={keyOf(choice[1])} choice={choice} />
         ))}
       </div>
     </section>
@@ -171,15 +184,24 @@ function ChoiceButton({ choice: [[name, what], fault] }: { choice: Choice }) {
   const id = useId();
   const preview = use(Preview);
   const [isRefused, setRefused] = useState(false);
+  const [isPreviewed, setPreviewed] = useState(false);
+
+  // A press can change the button, or remove it, without any event of the pointer.
+  useEffect(() => {
+    if (!isPreviewed) return;
+    preview(what);
+    return () => preview((shown) => (shown === what ? '' : shown));
+  }, [isPreviewed, what, preview]);
+
   return (
     <div className="fault-choice">
       <button
         type="button"
         aria-describedby={id}
-        onPointerEnter={() => preview(what)}
-        onPointerLeave={() => preview('')}
-        onFocus={() => preview(what)}
-        onBlur={() => preview('')}
+        onPointerEnter={() => setPreviewed(true)}
+        onPointerLeave={() => setPreviewed(false)}
+        onFocus={() => setPreviewed(true)}
+        onBlur={() => setPreviewed(false)}
         onClick={async () => setRefused((await act.fault(fault)) === 'refused')}
       >
         {name}
