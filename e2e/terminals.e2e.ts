@@ -128,6 +128,66 @@ test('keys typed on several reach each machine, spare a watcher, and are undone 
   await student.shareRun(browser);
 });
 
+test('the bar of Type on several is in sight, and panes without a terminal take no room', async ({ page }, info) => {
+  const student = new Student(page);
+  const panes = page.locator('.terminal-panes [role=tablist]');
+  const start = async () => {
+    await page.keyboard.press('Alt+s');
+    await button(page, 'Start').click();
+    await expect(page.locator('.several-bar')).toBeVisible();
+  };
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await student.open('en', { address: './#cluster=fencing' });
+  await student.focusTerminal('node1');
+  await start();
+  await page.screenshot({ path: info.outputPath('alone.png') });
+  await button(page, 'Stop').click();
+  await expect(shown(page)).toHaveCount(1);
+
+  await button(page, 'Menu').click();
+  await page.getByRole('menuitemradio', { name: 'Presenter mode' }).click();
+  await student.focusTerminal('node4');
+  await button(page, 'New terminal, or split').click();
+  await page.getByRole('menuitem', { name: 'New terminal below' }).click();
+  await expect.poll(() => student.screen('node4', 2)).toContain('#');
+  await enter(page, 'crm_mon');
+  await student.focusTerminal('node1');
+  await start();
+  await expect(panes).toHaveCount(1);
+  await expect(shown(page)).toHaveCount(5);
+  await expect(page.locator('.several [data-machine=node2] .xterm-rows > *')).toHaveCount(4);
+  await page.screenshot({ path: info.outputPath('watcher.png') });
+  await button(page, 'Stop').click();
+  await expect(panes).toHaveCount(2);
+  await expect(keysOf(page, 'node1')).toBeFocused();
+
+  await start();
+  await page.reload();
+  await expect(panes).toHaveCount(2);
+  await button(page, 'Leave').click();
+  await page.reload();
+  await expect(panes).toHaveCount(2);
+  await expect(page.locator('.presenter')).toHaveCount(0);
+});
+
+test('the terminal of a machine that is off tells of every Undo and Redo', async ({ page }) => {
+  const student = new Student(page);
+  const notes = async () => (await student.screen('node1')).match(/^(Undone|Redone).*/gm);
+  const undone = 'Undone (node1: power off). A new session has started.';
+  await student.open('en', { address: './#cluster=trio' });
+  await button(page, 'Faults').click();
+  await button(page, 'Cut the power').click();
+  await expect(page.locator('.fault-choices').getByRole('button', { name: 'Power on' })).toBeFocused();
+  await expect(page.locator('.fault-preview')).not.toContainText('without a shutdown');
+
+  await button(page, 'Undo').click();
+  await expect.poll(notes).toEqual([undone]);
+  await button(page, 'Redo').click();
+  await expect.poll(notes).toEqual([undone, 'Redone (node1: power off).']);
+  await button(page, 'Undo').click();
+  await expect.poll(notes).toEqual([undone, 'Redone (node1: power off).', undone]);
+});
+
 test('a command that is typed for the user goes only to its own machine', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });

@@ -1,6 +1,5 @@
 import { type Action, Actions, type ILayoutProps, type TabNode, TabSetNode } from 'flexlayout-react';
 import { createContext, use } from 'react';
-import { useMessages } from '../../../messages';
 import { terminalOf } from '../../../shared/terminals/pool';
 import { PanelBoundary } from '../../../shared/ui/PanelBoundary';
 import { MachineTerminal } from '../MachineTerminal';
@@ -8,7 +7,6 @@ import { TranslatedLayout } from '../TranslatedLayout';
 import { UnderTerminalsPlace } from '../UnderTerminals';
 import { useVisible } from '../use-visible';
 import { closeTerminal } from './actions';
-import { terminalsMessages } from './messages';
 import { MaximizeButton, SeveralButton } from './PaneButtons';
 import { nameOf } from './pane-model';
 import { usePanes } from './panes';
@@ -24,11 +22,10 @@ const TABS_BESIDE_BUTTON = 6;
 const IsAreaVisible = createContext(true);
 
 function PaneTerminal({ tab }: { tab: TabNode }) {
-  const { shownBelow } = useMessages(terminalsMessages);
   const name = nameOf(tab);
   const isAreaVisible = use(IsAreaVisible);
   const visible = useVisible(tab) && isAreaVisible;
-  if (useIsAmongSeveral(name)) return <p className="terminal-elsewhere">{shownBelow}</p>;
+  if (useIsAmongSeveral(name)) return null;
   return (
     <PanelBoundary>
       <MachineTerminal {...name} visible={visible} />

@@ -16,7 +16,6 @@ const en = {
   start: 'Start',
   stop: 'Stop',
   typingOn: (machines: readonly string[]) => `Typing on ${new Intl.ListFormat('en-GB').format(machines)}`,
-  shownBelow: 'This terminal is shown below, with the others that get your keys.',
   notInCopy: (machine: string) => `This terminal belongs to your own cluster. The copy is in the tab ${machine}.`,
 };
 
@@ -36,7 +35,6 @@ const ko: typeof en = {
   start: '시작',
   stop: '중지',
   typingOn: (machines) => `${machines.join(', ')}에 동시 입력 중`,
-  shownBelow: '이 터미널은 동시에 입력하는 다른 터미널과 함께 아래에 있습니다.',
   notInCopy: (machine) => `이 터미널은 내 클러스터의 것입니다. 복사본은 ${machine} 탭에 있습니다.`,
 };
 

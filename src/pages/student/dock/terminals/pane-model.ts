@@ -52,6 +52,16 @@ export function syncTabs(model: Model, names: readonly TerminalName[]): void {
     if (!ids.includes(tab.getId())) model.doAction(Actions.deleteTab(tab.getId()));
 }
 
+/** Moves all tabs of a pane into another, whose terminal stays in front. */
+export function mergePane(model: Model, pane: TabSetNode, into: TabSetNode, order: readonly TerminalName[]): void {
+  const front = into.getSelectedNode();
+  for (const tab of [...pane.getTabNodes()])
+    model.doAction(
+      Actions.moveNode(tab.getId(), into.getId(), DockLocation.CENTER, indexIn(into, nameOf(tab), order), false),
+    );
+  if (front) model.doAction(Actions.selectTab(front.getId()));
+}
+
 /** Maximizes a pane, or with undefined shows them all. */
 export function maximizePane(model: Model, pane: TabSetNode | undefined): void {
   const maximized = model.getMaximizedTabset();

@@ -9,7 +9,18 @@ import { machineNames } from '../machine-order';
 import { TERMINALS } from '../tabs';
 import { useKeptTerminals } from './kept';
 import { openTerminals } from './open';
-import { frontOf, indexIn, maximizePane, paneModel, panesOf, selectTerminal, syncTabs } from './pane-model';
+import {
+  frontOf,
+  indexIn,
+  maximizePane,
+  mergePane,
+  paneModel,
+  paneOf,
+  panesOf,
+  selectTerminal,
+  syncTabs,
+} from './pane-model';
+import { isAmongSeveral, useSeveral } from './several';
 import { panesIn, tabIdOf } from './stored-panes';
 
 /** Keeps the model of the panes in step with the open terminals, and stores it. */
@@ -25,9 +36,41 @@ const hasMachines = () => Object.keys(useSession.getState().view.machines).lengt
 /** The layout that was last stored from here, as opposed to one that a backup or another learner has brought. */
 let saved = useKeptTerminals.getState().panes;
 
-function save(): void {
+/** How many panes are left while some are merged for Type on several. The stored layout still has them all. */
+let panesLeft: number | null = null;
+let isMerging = false;
+
+/** A pane whose terminal is shown among several would be empty, so its tabs join another. */
+function mergeEmptyPanes(): void {
   const { model } = usePanes.getState();
+  const front = frontOf(model);
+  const kept = front.find((name) => !isAmongSeveral(name)) ?? front[0];
+  const into = kept && paneOf(model, kept);
+  const empty = front.flatMap((name) => (name !== kept && isAmongSeveral(name) && paneOf(model, name)) || []);
+  if (!into || empty.length === 0) return;
+
+  isMerging = true;
+  for (const pane of empty) mergePane(model, pane, into, openTerminals());
+  isMerging = false;
+  panesLeft = panesOf(model).length;
   usePanes.setState({ front: frontOf(model) });
+}
+
+function restoreMergedPanes(): void {
+  if (panesLeft === null) return;
+  panesLeft = null;
+  usePanes.setState(({ model }) => load(model));
+}
+
+function save(): void {
+  if (isMerging) return;
+  const { model } = usePanes.getState();
+  // A split that the user has made meanwhile is worth more than the earlier ones.
+  if (panesLeft !== null && panesOf(model).length > panesLeft) panesLeft = null;
+  mergeEmptyPanes();
+  usePanes.setState({ front: frontOf(model) });
+  if (panesLeft !== null) return;
+
   saved = panesIn(model.toJson().layout);
   useKeptTerminals.setState({ panes: saved });
 }
@@ -66,13 +109,16 @@ const sync = () => syncTabs(usePanes.getState().model, openTerminals());
 useKeptTerminals.subscribe(({ added, panes }, before) => {
   if (panes !== before.panes && panes !== saved) {
     saved = panes;
+    panesLeft = null;
     usePanes.setState(({ model }) => load(model));
+    mergeEmptyPanes();
   } else if (added !== before.added && hasMachines()) sync();
 });
 useSession.subscribe(({ view }, before) => {
   if (view.machines === before.view.machines || !hasMachines()) return;
   if (machineNames(view).join() !== machineNames(before.view).join()) sync();
 });
+useSeveral.subscribe(({ terminals }) => (terminals.length > 0 ? mergeEmptyPanes() : restoreMergedPanes()));
 useChoices.subscribe(({ maximized }) => {
   if (maximized !== TERMINALS) maximizePane(usePanes.getState().model, undefined);
 });
