@@ -14,6 +14,10 @@ export const illegibleTexts = (page: Page): Promise<string[]> =>
     };
 
     const placeOf = (element: Element, line: DOMRect) => {
+      // A row places its name and its pills by itself, outside the box for what flows.
+      const isPlaced = element.closest('.is-machine-row :is(.card-face, .chip-box)') !== null;
+      const bounds = isPlaced ? '.is-machine-row, .fitted-flow > .chip-box' : '.fitted';
+
       for (let parent: Element | null = element; parent; parent = parent.parentElement) {
         const { overflowX, overflowY, display } = getComputedStyle(parent);
         if (display === 'contents' || display === 'inline') continue;
@@ -26,7 +30,7 @@ export const illegibleTexts = (page: Page): Promise<string[]> =>
         ];
         if (overflows.some((overflow) => overflow === 'auto' || overflow === 'scroll')) return 'scrolled away';
         // Equipment doesn't clip, but what spills from it lands on its neighbour.
-        if (overflows.some((overflow) => overflow !== 'visible' || parent.matches('.fitted'))) return 'cut off';
+        if (overflows.some((overflow) => overflow !== 'visible' || parent.matches(bounds))) return 'cut off';
       }
       return 'in view';
     };
