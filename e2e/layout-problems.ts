@@ -34,8 +34,9 @@ export function layoutProblems(parts: Parts): string[] {
   const excess =
     picture && Math.max(picture.scrollHeight - picture.clientHeight, picture.scrollWidth - picture.clientWidth);
   if (excess === undefined || excess > 1) found.push(`the picture overflows by ${excess} px`);
-  const refusal = shown(parts.refusal)?.getBoundingClientRect();
-  if (refusal && refusal.bottom > (shown(parts.stage)?.getBoundingClientRect().bottom ?? 0) + 1)
+  const refusal = shown(parts.refusal);
+  const holder = refusal?.closest(`${parts.stage}, .under-terminals`);
+  if (refusal && refusal.getBoundingClientRect().bottom > (holder?.getBoundingClientRect().bottom ?? 0) + 1)
     found.push('the refusal is cut off');
   return found;
 }

@@ -53,6 +53,20 @@ test('a row’s stack opens by keyboard, and closes again', async ({ page }, inf
   await expect(layers('device')).toHaveCount(0);
 });
 
+test('four nodes that are split in halves fit above the time controls', async ({ page }, info) => {
+  const screen = new LabScreen(page);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await screen.student.open('en', { address: './#cluster=lvm&present' });
+  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  await page.getByRole('button', { name: 'Split into halves' }).click();
+  await expect(screen.picture().getByText('no quorum').first()).toBeVisible();
+  await page.keyboard.press('Alt+p');
+
+  await page.screenshot({ path: info.outputPath('split.png') });
+  await screen.expectStageFit('split');
+  await screen.expectLegible('split');
+});
+
 test('the layout knows the font’s widths', async ({ page }) => {
   const letters = Array.from({ length: 94 }, (_, at) => String.fromCharCode(33 + at));
   const samples = [400, 500, 650, 700].flatMap((weight) => letters.map((letter) => ({ letter, weight })));

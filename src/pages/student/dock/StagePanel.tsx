@@ -8,7 +8,7 @@ import { TopologyPanel } from '../topology/TopologyPanel';
 import { isStageFull, toggleFullStage } from './full-stage';
 import { useChoices, useIsInSight } from './layout';
 import { closeTimeline, openTimeline } from './panels';
-import { TIMELINE } from './tabs';
+import { TERMINALS, TIMELINE } from './tabs';
 import { useIsTimeShown } from './time-shown';
 
 export function StagePanel() {
@@ -17,10 +17,11 @@ export function StagePanel() {
   // The narrow layout has a tab for the timeline.
   const isNarrow = useNarrow();
   const hasTimeline = useIsInSight(TIMELINE) && !isNarrow;
+  const isBesideTerminals = useIsInSight(TERMINALS) && !isNarrow;
 
   return (
     <div className="scrubbed-stage">
-      <TopologyPanel buttons={<FullStageToggle />} />
+      <TopologyPanel buttons={<FullStageToggle />} isBesideTerminals={isBesideTerminals} />
       {(isTimeShown || isPlaying) && (
         <Scrubber isTimelineInSight={hasTimeline}>{!isNarrow && <TimelineToggle isOpen={hasTimeline} />}</Scrubber>
       )}

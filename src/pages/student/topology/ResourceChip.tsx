@@ -43,6 +43,8 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
   const { id, address, lacksTicket } = resource;
   const isRival = state === 'promoted' && isPromotedTwice(resource);
   const isTwice = isRival || (machine !== null && isActiveTwice(view, resource));
+  // A pill has room for one mark, and this one matters most.
+  const hasWarning = isTwice && !isRival && !scene.isDetailed;
   const isPartial = state === 'started' && chip.runningShare < 1;
   const isPlain = state === 'started' || state === 'stopped' || isMember;
   const note = [
@@ -99,14 +101,15 @@ export function ResourceChip({ chip, isMember = false, isFirst = false }: ChipPr
         onClick={actions.selectResource && (() => actions.selectResource?.(id))}
       >
         <span className="chip-name">
-          {step && scene.isDetailed ? (
+          {hasWarning ? (
+            <Glyph name="warning" />
+          ) : step && scene.isDetailed ? (
             <StepNumber step={step} />
           ) : resource.isFenceDevice && state === 'started' ? (
             <Glyph name={isSbdDevice(resource) ? 'envelope' : 'bolt'} />
           ) : (
             (scene.isDetailed || state !== 'started') && <ResourceMark state={state} />
           )}
-          {isTwice && !isRival && !scene.isDetailed && <Glyph name="warning" />}
           {isGuestResource(resource) && !isTwice && state === 'started' && <Glyph name="screen" />}
           {chipLabel(chip, scene, layout)}
         </span>

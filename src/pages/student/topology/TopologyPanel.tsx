@@ -44,8 +44,14 @@ const Legend = lazy(() => import('./Legend'));
 /** From this width on, the details of a selection stand beside the drawing. */
 const WIDE_FROM = 760;
 
+interface Props {
+  readonly buttons?: ReactNode;
+  /** The place under the terminals is in sight too. */
+  readonly isBesideTerminals?: boolean;
+}
+
 /** The running lab's topology, as a drawing or a list, with the details of what is selected in it. */
-export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
+export function TopologyPanel({ buttons, isBesideTerminals }: Props) {
   const core = useMessages();
   const t = useMessages(topologyMessages).topology;
   const live = useDrawnView();
@@ -172,7 +178,14 @@ export function TopologyPanel({ buttons }: { buttons?: ReactNode }) {
         </LiveClock>
       )}
       <Suspense>
-        {!stage.reboot && hasRefusals && <Refusals stage={stage} level={level} onShow={setRefusalShown} />}
+        {!stage.reboot && hasRefusals && (
+          <Refusals
+            stage={stage}
+            level={level}
+            isUnderTerminals={isBesideTerminals && !hasDetails}
+            onShow={setRefusalShown}
+          />
+        )}
       </Suspense>
       <Suspense>{stage.reboot && <RebootNote stage={stage} />}</Suspense>
       {cut && hasDetails ? (

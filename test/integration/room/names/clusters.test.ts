@@ -57,6 +57,23 @@ test('a row has each service’s mount and client, and each disk its volume and 
   expect(layout.clients.map(({ isBesideService }) => isBesideService)).toEqual([true, true]);
 });
 
+test('in a low box the stacks close and then the disks go, and a failed resource stays in sight', async () => {
+  const failing = await courseAfter('node1# pcs resource create broken IPaddr2 ip=10.9.9.9; sleep 20');
+  const lab = { id: 'l', subject: 'storage' } as PublicView['labs'][number];
+  const view = { ...failing, labId: 'l', labs: [lab] };
+  const drawn = new Set<string>();
+
+  for (let height = 800; height >= 300; height -= 20) {
+    const picture = pictureIn(view, { ...PROJECTOR, height, boxHeight: height });
+    const { floor, stores } = picture.layout;
+
+    expect(floor.height).toBeGreaterThan(0);
+    expect(floor.top + floor.height, `at ${height}`).toBeLessThanOrEqual(height);
+    drawn.add(kindsIn(view, picture).includes('device') ? 'stacks' : stores.length > 0 ? 'disks' : 'rows');
+  }
+  expect([...drawn]).toEqual(['stacks', 'disks', 'rows']);
+});
+
 test('a stack opens for a selection, for a lab about storage and for a fault, and is otherwise closed', async () => {
   const view = await clusterView('apache');
   const open = ['device', 'mount', 'partition', 'volume'];

@@ -7,6 +7,7 @@ import { useSession } from '../../../shared/state/session';
 import { InlineCode } from '../../../shared/ui/InlineCode';
 import { RevealButton } from '../../classroom/RevealButton';
 import { useReveal } from '../../classroom/use-reveal';
+import { UnderTerminals } from '../../dock/UnderTerminals';
 import { Glyph } from '../Glyph';
 import type { StageLevel } from '../stage-level';
 import { subjectMessages } from './messages';
@@ -34,12 +35,14 @@ const keyOf = ({ id, stop }: RefusalView) => `${id} ${stop.hop} ${stop.subject}`
 interface RefusalsProps {
   readonly stage: Stage;
   readonly level: StageLevel;
+  /** Not for the daemons' own attempts, whose coming and going would resize the terminal. */
+  readonly isUnderTerminals?: boolean;
   /** Hears whether a refusal is shown, so that the caption can leave its cause out. */
   readonly onShow: (isShown: boolean) => void;
 }
 
 /** The latest refused attempt, as a path of the hops that it passed and the one that stopped it. */
-export default function Refusals({ stage, level, onShow }: RefusalsProps) {
+export default function Refusals({ stage, level, isUnderTerminals, onShow }: RefusalsProps) {
   const { refusal: t, show, subjects } = useMessages(subjectMessages);
   const translate = useTranslate();
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
@@ -63,7 +66,7 @@ export default function Refusals({ stage, level, onShow }: RefusalsProps) {
 
   const { title, stop, look, attempt } = refusal;
   const subject = stop.hop === 'link' ? 'hypervisor' : SUBJECTS[attempt];
-  return (
+  const strip = (
     <section className="refusal" tabIndex={-1} aria-label={t.title} data-hop={stop.hop}>
       <p className="refusal-title">
         <small>{t.title}</small> <strong>{translate(title)}</strong>
@@ -100,6 +103,7 @@ export default function Refusals({ stage, level, onShow }: RefusalsProps) {
       )}
     </section>
   );
+  return isUnderTerminals ? <UnderTerminals>{strip}</UnderTerminals> : strip;
 }
 
 /** Hops that follow each other on one machine share an outline with its name. */

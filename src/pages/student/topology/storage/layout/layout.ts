@@ -63,14 +63,20 @@ function asRows(view: PublicView, storage: StorageScene, size: Size, options: St
   const rows = { ...storage, isRows: true };
   const arrange: Arrange = (form, room) => arrangeRows(view, form, room);
   const scale = scaleFor(size, FAIR.rowsWidth);
-  const isOpen =
-    options.keepsAll || options.selectedDisk !== undefined || storage.isClosed || isStorageConcerned(view, storage);
+  const isSelected = options.keepsAll || options.selectedDisk !== undefined;
+  const isOpen = isSelected || storage.isClosed || isStorageConcerned(view, storage);
   const summary = { ...rows, isSummary: true };
+  const closed = [summary, withoutContents(summary)];
 
-  return (
-    (isOpen ? undefined : fitted([summary, withoutContents(summary)], arrange, size, scale)) ??
-    fitted([rows, ...formsOf({ ...rows, isSparse: true }, options)], arrange, size, scale, options.keepsAll)
-  );
+  const wanted =
+    (isOpen ? undefined : fitted(closed, arrange, size, scale)) ??
+    fitted([rows, ...formsOf({ ...rows, isSparse: true }, options)], arrange, size, scale, options.keepsAll);
+  if (wanted?.fits || isSelected) return wanted;
+
+  // What runs where must be in sight, so the stacks close, and at last the disks go.
+  const bare = { ...summary, arrays: [], connections: [], isNodesOnly: true };
+  const troubled = closed.map((form) => ({ ...form, keepsTrouble: true, isAbridged: true }));
+  return fitted([...(isOpen && !storage.isClosed ? [...troubled, ...closed] : []), bare], arrange, size, scale);
 }
 
 /** Undefined where the ordinary picture is to be drawn instead, as in a low box that can't be scrolled. */

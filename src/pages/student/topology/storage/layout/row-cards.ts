@@ -22,7 +22,7 @@ const GAP = 4;
 /** What stands before and after a machine's name. */
 const NAME_FRAME = 32;
 /** The least that a pill has beside its name. It holds the mark of any state, so that no state changes its width. */
-const PILL_FRAME = 25;
+const PILL_FRAME = 27;
 /** Holds the word for an unmanaged service. */
 const UNMANAGED_WIDTH = 96;
 

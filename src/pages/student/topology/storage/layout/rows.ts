@@ -58,7 +58,7 @@ export function arrangeRows(view: PublicView, storage: StorageScene, size: Size)
   const { scene, nodes, consumers } = storage;
   const width = Math.min(size.width, WIDTH_MAX);
   const shelfWidth = width - 2 * PADDING;
-  const summary = storage.isSummary ? summaryHeight(storage, shelfWidth) : 0;
+  const summary = storage.isSummary && !storage.isNodesOnly ? summaryHeight(storage, shelfWidth) : 0;
   if (summary === undefined) return undefined;
 
   const lanes = lanesOf(storage);
@@ -98,15 +98,15 @@ export function arrangeRows(view: PublicView, storage: StorageScene, size: Size)
   const floorTop = bottomOf(shelfBox) + PADDING;
   const people = waiting.map((client, at) => personAt(client, '', PADDING + at * SMALL_PERSON, floorTop));
   const floorLeft = PADDING + people.length * SMALL_PERSON;
-  // In a low box the floor is scrolled, and only while something is on it. Otherwise each stop would close a disk.
-  const isFloorUsed =
-    shownChips(view, scene, null, storage.selectedResource).chips.length > 0 ||
-    bottomOf(shelfBox) + foot <= size.height;
+  const idle = shownChips(view, scene, null, storage.selectedResource).chips;
+  const isFloorUsed = idle.length > 0 || bottomOf(shelfBox) + foot <= size.height;
+  // In a low box, what is merely stopped is scrolled to. Otherwise each stop on the way to another node would close a disk.
+  const isFloorNeeded = idle.some(({ state }) => state !== 'stopped');
 
   return {
     isRow: false,
     width,
-    height: bottomOf(shelfBox) + lowEdgeOf(storage),
+    height: bottomOf(shelfBox) + (isFloorNeeded ? foot : lowEdgeOf(storage)),
     units: [...units, ...shelf.units, ...above.units],
     rails: [],
     clients: [...rows.flatMap((row) => row.clients), ...people],

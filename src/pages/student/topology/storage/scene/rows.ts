@@ -62,10 +62,13 @@ export function rowOf(
   fits: (service: Service) => boolean,
 ): Row {
   const { layers, isStub } = stackOf(view, storage, node.key);
-  const open = layers.filter((layer) => !isStub(layer) || isTroubled(layer));
+  // In a summary, trouble with the open disk stands for that with the others.
+  const hasStubs = !storage.isSummary || !layers.some((layer) => !isStub(layer) && isTroubled(layer));
+  const open = layers.filter((layer) => !isStub(layer) || (hasStubs && isTroubled(layer)));
   const isConcerned = open.some((layer) => isUser(layer) || isTroubled(layer));
   const { chips } = shownChips(view, storage.scene, node.key, storage.selectedResource);
-  const stack = storage.isSummary || (storage.isSparse && chips.length > 0 && !isConcerned) ? [] : open;
+  const isSummarised = storage.isSummary && !(storage.keepsTrouble && open.some(isTroubled));
+  const stack = isSummarised || (storage.isSparse && chips.length > 0 && !isConcerned) ? [] : open;
   const mounts = view.storage.layers.filter(
     ({ id, machine, kind, disks }) =>
       machine === node.key &&

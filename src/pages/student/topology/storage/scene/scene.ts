@@ -60,12 +60,14 @@ export interface StorageScene {
   readonly isAbridged?: boolean;
   /** No room is kept for what may come later. */
   readonly isTight?: boolean;
-  /** The arrays and the wires to them are left to a table. */
+  /** The arrays and the wires to them are left to a table, or have no room below the rows. */
   readonly isNodesOnly?: boolean;
   /** The machines stand one above the other. */
   readonly isRows?: boolean;
   /** The rows' stacks are closed, and every disk shows its volumes. */
   readonly isSummary?: boolean;
+  /** In a summary, a row whose storage is in trouble still has its stack. */
+  readonly keepsTrouble?: boolean;
   /** A row with services has its stack only if it uses the open disk, or is kept from it. */
   readonly isSparse?: boolean;
   readonly selectedResource: string | null;
