@@ -55,7 +55,7 @@ test('a command typed for me arrives in a terminal that has yet to be opened', a
   await expect.poll(() => student.screen('node2')).toMatch(/# nmcli con add [\s\S]*nmcli con up eth1$/);
 });
 
-test('a command typed for me replaces the last one, unless I have changed it', async ({ page }) => {
+test('a command typed for me replaces the half-typed line', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');
   await new LabColumn(page).openStep(1);
@@ -74,8 +74,8 @@ test('a command typed for me replaces the last one, unless I have changed it', a
   expect(await copies()).toBe(1);
 
   await typeForMe();
-  await expect.poll(copies).toBe(2);
-  expect(await student.screen('node2')).toContain('#mine');
+  await expect.poll(() => student.screen('node2')).not.toContain('#mine');
+  await expect.poll(copies).toBe(1);
 });
 
 /** Clicks a block of two lines while `command` runs on node1. */
