@@ -7,6 +7,8 @@ import { attemptsToReview } from '../lab/prover/attempts';
 import { checkLab } from '../lab/prover/check';
 import { DEMANDS, type Demand } from '../lab/prover/demands';
 import type { Finding, Proof } from '../lab/prover/finding';
+import { checkSteps } from '../lab/steps/check-steps';
+import { hasSteps, type Part } from '../lab/steps/outline';
 import type { Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
@@ -43,6 +45,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     strict: { type: 'boolean', default: false },
     'all-mutants': { type: 'boolean', default: false },
     only: { type: 'string', multiple: true },
+    step: { type: 'string', multiple: true },
     labs: { type: 'string' },
     student: { type: 'string' },
     ...TOOLS_OPTION,
@@ -66,7 +69,8 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
   const tools = chosenTools(values);
   const only = values.only && demandsOf(values.only);
-  const wanted = (names.length > 0 ? expandWildcards(names) : catalogue.labs.map(({ id }) => id)).map((name) =>
+  const everyLab = [...catalogue.labs.map(({ id }) => id), ...new Set(catalogue.parts.map(({ of }) => of))];
+  const wanted = (names.length > 0 ? expandWildcards(names) : everyLab).map((name) =>
     locate(name, catalogue, values.labs),
   );
   if (wanted.length === 0)
@@ -76,7 +80,13 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     const printer = (label: string) =>
       values.json ? undefined : (finding: Finding) => process.stdout.write(findingText(finding, label, language));
     const files = read();
-    const proof = await checkLab(files, {
+    const isStepped = hasSteps(
+      await files.then(
+        (read) => read['lab.yaml'],
+        () => '',
+      ),
+    );
+    const options = {
       id,
       seed,
       find,
@@ -88,13 +98,18 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       allMutants: values['all-mutants'],
       report: printer('FAIL'),
       warn: printer('warn'),
-    });
+    };
+    const onPart = ({ step, kind }: Part) => values.json || process.stdout.write(`${step}: ${kind}\n`);
+    const proof = isStepped
+      ? await checkSteps(await files, { ...options, steps: values.step?.flatMap((list) => list.split(',')), onPart })
+      : await checkLab(files, options);
     if (!values.json && proof.mutants.of > 0)
       process.stdout.write(attemptsText(proof, language) + mutantsText(proof.mutants, language));
     good = proof.holds && good;
     const verdict = labMessages[language][proof.holds ? 'proved' : 'notProved'];
     const used = proof.tools;
-    const scope = (only ? ` (--only ${only.join()})` : '') + (used ? ` (tools: ${used})` : '');
+    const steps = isStepped && values.step ? ` (--step ${values.step.join()})` : '';
+    const scope = steps + (only ? ` (--only ${only.join()})` : '') + (used ? ` (tools: ${used})` : '');
     process.stdout.write(
       values.json ? `${JSON.stringify({ ...proof, lab: name, only })}\n` : `${name}: ${verdict}${scope}\n`,
     );

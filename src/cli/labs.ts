@@ -2,12 +2,16 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { recover } from '../kernel/expected-errors';
+import { memoize } from '../kernel/memoize';
 import { Catalogue, type LabSource } from '../lab/catalogue';
 import { contentOf, filesOf, isLitter, type LabFiles, tally } from '../lab/format/files';
 import { unpackZip } from '../lab/format/pack';
 import { LabError } from '../lab/format/problem';
 import { Source } from '../lab/format/reading/source';
 import type { LabFile } from '../lab/format/schema';
+import { hasSteps, ownerOf } from '../lab/steps/outline';
+import { partFiles } from '../lab/steps/part-files';
+import { readSteppedLab } from '../lab/steps/stepped-lab';
 import { asTranslated } from '../text/translated';
 
 /** The course's labs. */
@@ -19,18 +23,33 @@ const UNNUMBERED = 'z';
 /** The catalogue of a folder of labs. A folder's name is the lab's id. In the order of the exercises. */
 export function labCatalogue(folder = FOLDER): Catalogue {
   const ids = readdirSync(folder).filter((name) => existsSync(join(folder, name, 'lab.yaml')));
+  const filesOf = memoize((id: string) => readLabFiles(join(folder, id)), 2);
+  const isStepped = memoize((id: string) => hasSteps(readFileSync(join(folder, id, 'lab.yaml'), 'utf8')), ids.length);
+  const partsOfLab = (id = '') =>
+    ids.includes(id) && isStepped(id) ? recover(LabError, [], () => readSteppedLab(filesOf(id)).parts) : [];
+  const partOf = (id: string) => partsOfLab(ownerOf(id)).find((part) => part.id === id);
+  const filesAnywhere = async (id: string) => (await (ids.includes(id) ? catalogue : labCatalogue()).lab(id)).files;
+
   let labs: LabSource['labs'] | undefined;
-  return new Catalogue({
+  const catalogue: Catalogue = new Catalogue({
     // Parsing every lab.yaml takes longer than checking one lab does.
     get labs() {
       labs ??= ids
+        .filter((id) => !isStepped(id))
         .map((id) => summary(folder, id))
         .sort((a, b) => a.exercise.localeCompare(b.exercise) || a.id.localeCompare(b.id));
       return labs;
     },
-    has: (id) => ids.includes(id),
-    read: async (id) => readLabFiles(join(folder, id)),
+    get parts() {
+      return ids.flatMap((id) => partsOfLab(id));
+    },
+    has: (id) => ids.includes(id) || partOf(id) !== undefined,
+    async read(id) {
+      const part = partOf(id);
+      return part ? partFiles(filesOf(part.of), part, filesAnywhere) : readLabFiles(join(folder, id));
+    },
   });
+  return catalogue;
 }
 
 /** Each grading thread lists the labs as it starts, so the rest of a file is parsed only if it has an unusual layout. Throws LabError. */

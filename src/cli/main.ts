@@ -75,7 +75,7 @@ Exits with 0, and with 2 for bad input.
       'lab list [--labs DIR] [--json]',
       'lab new FOLDER [--template NAME]',
       'lab import FILE [--output FOLDER] [--world NAME|FILE.yaml] [--tasks]',
-      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
+      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--step IDS] [--all-mutants] [--strict] [--json]',
       'lab explain ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
       'lab changes ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
       'lab pack FOLDER [--output FILE] [--link PAGE [--tools NAME]] [--no-student-edition]',
@@ -94,6 +94,7 @@ changes lists the lasting changes of a script or result that neither the lab's t
   --only DEMANDS   proves only these, with commas between them: nothing, solution, expressions, omission, near-miss,
                    requirement, misconception, hints, exam, offer, symptom, spelling, harm, typo, variant, option,
                    weakening, variables, tools
+  --step IDS       proves only these steps of a lab with steps, with commas between them
   --all-mutants    tries every mutant of the solutions instead of two of each kind
   --strict         fails on warnings too
   --template NAME  promises (default), small, failover, repair or test

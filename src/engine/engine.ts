@@ -55,6 +55,7 @@ import { InputFeed } from './replay/input-feed';
 import { isUntouched, type Origin } from './replay/input-log';
 import { SittingAccess } from './sittings/access';
 import { installFirstWorld } from './startup';
+import { rememberOwnStart } from './steps/own-starts';
 import { OutputGate } from './terminals/output-gate';
 import { Terminals } from './terminals/terminals';
 import { logIn, typeKeys } from './terminals/user-input';
@@ -305,6 +306,7 @@ export class Engine implements EngineContext {
     this.refusals.watch(this.#simulation.runtime);
     this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
+    rememberOwnStart(this.timeline.log.moment, world.lab?.begun);
     startDefaultCustomers(this.#simulation.runtime, this.timeline.log);
     if (left) keepSpentTries(this, left);
     this.#savePoint.mark();

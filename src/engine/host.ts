@@ -164,6 +164,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
         // A link may name any lab. An unknown one is ignored, as it is when the page loads.
         if (engine.labSession.catalogue.labs.some(({ id }) => id === lab)) await engine.openLab(lab, student);
       })(),
+    'step.goOn': async ({ lab }) => (await import('./steps/requests')).goOn(engine, lab),
+    'step.catchUp': async (params) => (await import('./steps/requests')).catchUp(engine, params),
     'lab.add': async (params) => (await importedLabs()).add(params),
     'lab.recall': async () => (await importedLabs()).restore(),
     'lab.remove': async ({ lab }) => (await importedLabs()).remove(lab),

@@ -11,6 +11,7 @@ import type { ExamProgress } from '../lab/grading/exam';
 import type { Verdict } from '../lab/grading/goals';
 import type { TrialResult } from '../lab/grading/trial';
 import type { LabHost } from '../lab/lab-command';
+import type { Part } from '../lab/steps/outline';
 import type { Resumption } from '../shell/resumption';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
@@ -122,6 +123,8 @@ export interface LabSummary {
   readonly tools?: ToolSetName;
   /** The disasters of a built-in staged lab, in their order. */
   readonly disasters?: readonly { readonly id: string; readonly title: Translated }[];
+  /** Of the slides or the exercise of a step. Lists of labs leave these out. */
+  readonly part?: Part;
   /** Whether an imported lab is a drawn task or exam. Absent if a release before 1.3.0 imported it. */
   readonly hasTasks?: boolean;
   /** The hashes that work in an imported lab records in its `Start`, and a sitting's seed. */

@@ -8,6 +8,7 @@ import type { Fault, PowerAction } from '../faults/fault';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
 import type { LabMode } from '../lab/grading/display';
+import type { Obstacle } from '../lab/steps/enter';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Counterexample } from '../search/finding';
@@ -146,6 +147,10 @@ export interface Requests {
   'rehearsal.view': { params: null; answer: RehearsalView | null };
   /** Switches to another lab: its saved world, or its start world. */
   'lab.open': { params: { lab: string; student?: string }; answer: null };
+  /** Goes on to another part of a lab with steps, on the present machines. If there are obstacles, nothing changes. */
+  'step.goOn': { params: { lab: string }; answer: readonly Obstacle[] };
+  /** Opens a part at its checkpoint. The present machines are kept as a cluster with this name. */
+  'step.catchUp': { params: { lab: string; name: Translated }; answer: null };
   /** Imports and opens a lab. Answers its id, or why it can't run. `student` names the learner, and seeds the variables. */
   'lab.add': {
     params: { files: LabFiles; student?: string };

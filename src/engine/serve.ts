@@ -1,8 +1,8 @@
-import { labs, read } from 'virtual:labs';
 import { realWallClock } from './clock/wall-clock';
 import { Engine, type EngineOptions } from './engine';
 import { pagePool } from './exam/page-pool';
 import { EngineHost } from './host';
+import { builtInLabs as labs, readBuiltInLab as read } from './labs/built-in';
 import { labCatalogue } from './labs/catalogue';
 import type { FromEngine } from './protocol';
 import { simulations } from './simulations';

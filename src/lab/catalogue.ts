@@ -13,11 +13,14 @@ import { type ExamProgress, type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';
 import type { Hint } from './grading/hint';
 import { hintFor } from './grading/hints';
+import type { Part } from './steps/outline';
 import { offerStart } from './worlds/starts';
 
 /** A source of labs: a folder, or the chunks of the built page. */
 export interface LabSource {
   readonly labs: readonly { readonly id: string; readonly title: Translated; readonly world: string }[];
+  /** Of the labs with steps. They can be read, but are not among `labs`. */
+  readonly parts?: readonly Part[];
   /** Tells whether a lab exists, where that is much quicker than listing all. */
   has?(id: string): boolean;
   /** The files in one lab's folder. */
@@ -81,6 +84,10 @@ export class Catalogue {
 
   get labs(): LabSource['labs'] {
     return this.#source.labs;
+  }
+
+  get parts(): readonly Part[] {
+    return this.#source.parts ?? [];
   }
 
   has(id: string): boolean {

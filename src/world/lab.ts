@@ -38,6 +38,8 @@ export interface LabProgress<World> {
   freeWaits?: boolean;
   /** The world at the deadline, or when the student finished. Once set, it is graded instead of the current one. */
   handedIn?: World;
+  /** The world in which a step began on the student's own machines. Only a replay of all earlier steps could build it again. */
+  begun?: World;
   /** Only in exported files: the files of a lab that isn't built in. */
   files?: Readonly<Record<string, string>>;
 }

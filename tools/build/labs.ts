@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
 import { enforcesLabels } from '../../src/lab/format/reading/old-defaults.ts';
+import { type Outlined, partsOf } from '../../src/lab/steps/outline.ts';
 import { listFiles } from '../folders.ts';
 import { readText } from './content-files.mjs';
 
@@ -31,7 +32,13 @@ interface Summary {
   disasters?: Disaster[];
 }
 
-type LabYaml = Summary & { format?: number; goals: { checks?: object[] }[]; staged?: boolean; promises?: Disaster[] };
+type LabYaml = Summary & {
+  format?: number;
+  goals: { checks?: object[] }[];
+  staged?: boolean;
+  promises?: Disaster[];
+  steps?: Outlined['steps'];
+};
 
 /** The labs' folders as modules: `virtual:labs` lists them, and reads each from a chunk of its own. */
 export function labs(folder = 'labs'): Plugin {
@@ -41,7 +48,7 @@ export function labs(folder = 'labs'): Plugin {
     load: {
       filter: { id: /^\0virtual:/ },
       handler(id) {
-        if (id === `\0${INDEX}`) return indexModule(cards(folder));
+        if (id === `\0${INDEX}`) return indexModule(cards(folder), steppedLabs(folder));
         if (!id.startsWith(`\0${ONE}`)) return undefined;
         const files = readFolder(join(folder, id.slice(ONE.length + 1)));
         for (const name of Object.keys(files))
@@ -60,21 +67,39 @@ function parseOnce(yaml: string): LabYaml {
   return parsed.get(yaml) as LabYaml;
 }
 
+function labFiles(folder: string): LabYaml[] {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder)
+    .filter((name) => statSync(join(folder, name)).isDirectory())
+    .map((name) => parseOnce(readText(join(folder, name, 'lab.yaml'))));
+}
+
+/** The labs with steps, which `summaries` leaves out. */
+export const steppedLabs = (folder: string): (LabYaml & Outlined)[] =>
+  labFiles(folder).flatMap(({ steps, ...lab }) => (steps ? { ...lab, steps } : []));
+
+/** What the engine knows of each part of those before it reads it. */
+export const partCards = (lab: LabYaml & Outlined) =>
+  partsOf(lab).map((part) => ({
+    id: part.id,
+    title: part.title,
+    world: lab.world,
+    prepared: true,
+    tools: lab.tools,
+    part,
+  }));
+
 /** Name, title and place of every lab, in the order of the course's exercises; labs of no exercise come last. */
 export function summaries(folder: string): Summary[] {
-  if (!existsSync(folder)) return [];
-  const found = readdirSync(folder)
-    .filter((name) => statSync(join(folder, name)).isDirectory())
-    .map((name) => {
-      const { id, exercise, title, duration, difficulty, world, goals, ...rest } = parseOnce(
-        readText(join(folder, name, 'lab.yaml')),
-      );
+  const found = labFiles(folder)
+    .filter(({ steps }) => !steps)
+    .map(({ id, exercise, title, duration, difficulty, world, goals, ...rest }) => {
       const prepared =
         ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked', 'tools'].some(
           (field) => field in rest,
         ) ||
         goals.some((goal) => 'neverStops' in goal || goal.checks?.some((check) => 'always' in check)) ||
-        existsSync(join(folder, name, 'before.sh'));
+        existsSync(join(folder, id, 'before.sh'));
       const titles = typeof title === 'string' ? { ko: title, en: title } : title;
       return {
         id,
@@ -101,9 +126,13 @@ export const cards = (folder: string): Summary[] => summaries(folder).map(({ exe
 /** The name of the prebuilt world that a lab starts in. */
 export const worldNameOf = ({ id, world, prepared }: Summary): string => (prepared ? `lab/${id}` : world);
 
-function indexModule(found: readonly Summary[]): string {
-  const loaders = found.map(({ id }) => `${JSON.stringify(id)}: () => import(${JSON.stringify(ONE + id)})`);
+function indexModule(found: readonly Summary[], stepped: readonly (LabYaml & Outlined)[]): string {
+  const loaders = [...found, ...stepped].map(
+    ({ id }) => `${JSON.stringify(id)}: () => import(${JSON.stringify(ONE + id)})`,
+  );
   return `export const labs = ${JSON.stringify(found)};
+export const steppedLabs = ${JSON.stringify(stepped.map(({ id, title }) => ({ id, title })))};
+export const parts = ${JSON.stringify(stepped.flatMap(partCards))};
 const loaders = { ${loaders.join(', ')} };
 export const read = async (id) => {
   if (!Object.hasOwn(loaders, id)) throw new Error('no lab "' + id + '"');

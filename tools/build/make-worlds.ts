@@ -1,5 +1,6 @@
 // A process of world-pool.ts: answers each job with the files of a start world or a lab.
 import { join } from 'node:path';
+import { labCatalogue } from '../../src/cli/labs';
 import { recordHomeExperiment } from '../../src/engine/figures/record';
 import { portOf } from '../../src/engine/labs/lab-registry';
 import type { LabPreview } from '../../src/engine/labs/preview';
@@ -59,10 +60,22 @@ const folder = new WorldFolder([
   await startWorld('after-practice-trio', 1),
 ]);
 
+/** Each is made from the one before it, as `after` would. */
+async function checkpointsOf(id: string): Promise<Record<string, World>> {
+  const course = labCatalogue('labs');
+  const worlds: Record<string, World> = {};
+  for (const part of course.parts.filter(({ of }) => of === id))
+    worlds[part.id] = await (await course.load(part.id)).start(1);
+  return worlds;
+}
+
 // Booting five machines and running a lab's before.sh would take a slow browser several seconds.
 async function make(job: Job): Promise<Made> {
   if (job === 'common') return { files: { common: JSON.stringify(folder.common) } };
   if (job === 'figure/home') return { files: { [job]: JSON.stringify(await recordHomeExperiment()) } };
+
+  if (job.startsWith('steps/'))
+    return { files: { [job]: JSON.stringify(folder.fold(await checkpointsOf(job.slice('steps/'.length)))) } };
 
   const lab = labs.find(({ id }) => job === `lab/${id}`);
   if (!lab) return { files: { [job]: JSON.stringify(folder.fold(await startWorld(job, 1))) } };

@@ -3,13 +3,13 @@ import { basename, join } from 'node:path';
 import { CHAPTERS } from '../../src/lab/worlds/chapters.ts';
 import { listFolder } from '../folders.ts';
 import { ROOT } from './graph.ts';
-import { cards, worldNameOf } from './labs.ts';
+import { cards, steppedLabs, worldNameOf } from './labs.ts';
 
 /** Clusters with customers, which other sites embed by name. */
 const SHOP_WORLDS = ['after-shop-unfenced', 'after-shop'];
 
 /**
- * What the builder is asked for at once: `common`, a named world, the recording `figure/home`, or `lab/ID` for all of a
+ * What the builder is asked for at once: `common`, a named world, the recording `figure/home`, the checkpoints `steps/ID`, or `lab/ID` for all of a
  * lab's files, which are `lab/ID` and `preview/ID`. Any other job makes one file of its own name.
  */
 export type Job = string;
@@ -24,7 +24,8 @@ export function essentialFiles(): Map<string, Job> {
 /** The same for the site, which also has the labs' previews and every cluster that a link opens. */
 export function siteWorldFiles(): Map<string, Job> {
   const previews = cards('labs').map(({ id }) => [`preview/${id}`, `lab/${id}`] as const);
-  return new Map([...essentialFiles(), ...previews, ...linkedWorlds().map((name) => [name, name] as const)]);
+  const others = [...linkedWorlds(), ...steppedLabs('labs').map(({ id }) => `steps/${id}`)];
+  return new Map([...essentialFiles(), ...previews, ...others.map((name) => [name, name] as const)]);
 }
 
 const folder = (name: string) => join(ROOT, 'content/course', name);

@@ -19,7 +19,10 @@ export function courseStage(): Stage {
     return worlds.get(name);
   });
   const labs = engineCatalogue(
-    course.labs.map((lab) => ({ ...lab, prepared: true })),
+    [
+      ...course.labs.map((lab) => ({ ...lab, prepared: true })),
+      ...course.parts.map((part) => ({ id: part.id, title: part.title, world: '', prepared: true, part })),
+    ],
     (id) => course.files(id),
   );
   const startWorlds = new StartWorlds({ factory, labs, world: 'bare', seed: () => 1 }, labs.load);

@@ -1,4 +1,3 @@
-import { labs, read } from 'virtual:labs';
 import { drillSetTitle } from '../../course/syllabus/drill-activity';
 import { SET_FILE, TASK_KEY } from '../../drills/lab-files';
 import { labOfStudent } from '../../drills/student-lab';
@@ -9,6 +8,7 @@ import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
 import { studentSeed } from '../../lab/format/variables';
 import type { LabMode } from '../../lab/grading/display';
+import { builtInLabs as labs, readBuiltInLab as read } from '../labs/built-in';
 import { workerStage as stage } from '../replay/worker-stage';
 import { type LabHistory, withFiles } from '../revisions/registry';
 import { pointsOf } from './check';

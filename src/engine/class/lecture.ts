@@ -18,8 +18,8 @@ import { refuseSittingCopy } from '../sittings/access';
 import { codeOf, readAs } from './code';
 import { RefusalError } from './refusal';
 import { reproduceRun, watchdog } from './reproduce-run';
-import { outcomeSchema, printOf } from './result';
-import { formatSchema, hasItsFormat, momentOf, type Run, releaseSchema, runOf, runSchema } from './run';
+import { printOf } from './result';
+import { formatSchema, hasItsFormat, momentOf, outcomeSchema, type Run, releaseSchema, runOf, runSchema } from './run';
 import { type Step, Transcript } from './transcript';
 
 export const lectureSchema = z

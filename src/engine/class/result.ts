@@ -2,16 +2,10 @@ import * as z from 'zod/mini';
 import { canonical } from '../../lab/format/revision';
 import type { ExamResult } from '../ports';
 import { fingerprint } from '../replay/fingerprint';
-import { formatSchema, hasItsFormat, releaseSchema, runSchema } from './run';
+import { formatSchema, hasItsFormat, outcomeSchema, releaseSchema, runSchema } from './run';
 
 export const NAME_MAX = 255;
 const short = z.string().check(z.maxLength(NAME_MAX));
-
-/** The goals as the user saw them. */
-export const outcomeSchema = z.object({
-  verdicts: z.record(z.string(), z.enum(['met', 'unmet', 'unsettled'])),
-  credits: z.optional(z.record(z.string(), z.number().check(z.minimum(0), z.maximum(1)))),
-});
 
 /** What a student hands in. Nothing in it is trusted: points come from replaying `run`. Optional fields were added in 0.2.0. */
 export const resultSchema = z

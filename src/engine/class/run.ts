@@ -72,18 +72,34 @@ const leg = z.object({
 
 const LEGS_MAX = 2_000;
 
+const PARTS_MAX = 400;
+
+/** The goals as the user saw them. */
+export const outcomeSchema = z.object({
+  verdicts: z.record(z.string(), z.enum(['met', 'unmet', 'unsettled'])),
+  credits: z.optional(z.record(z.string(), z.number().check(z.minimum(0), z.maximum(1)))),
+});
+
+const start = z.object({
+  lab: z.nullable(z.string()),
+  world: z.string(),
+  seed: count,
+  tools: z.optional(z.literal('current')),
+  revision: z.optional(z.string()),
+  setup: z.optional(z.string()),
+  shared: z.optional(z.boolean()),
+  restored: z.optional(z.boolean()),
+});
+const legs = z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX));
+
+/** A part of a lab with steps, up to the moment when the student went on. */
+const earlierWork = z.object({ run: z.object({ start, legs }), worldPrint: z.string(), outcome: outcomeSchema });
+
+export type EarlierWork = z.infer<typeof earlierWork>;
+
 export const runSchema = z.object({
-  start: z.object({
-    lab: z.nullable(z.string()),
-    world: z.string(),
-    seed: count,
-    tools: z.optional(z.literal('current')),
-    revision: z.optional(z.string()),
-    setup: z.optional(z.string()),
-    shared: z.optional(z.boolean()),
-    restored: z.optional(z.boolean()),
-  }),
-  legs: z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX)),
+  start: z.extend(start, { earlier: z.optional(z.array(earlierWork).check(z.minLength(1), z.maxLength(PARTS_MAX))) }),
+  legs,
 });
 
 /** Format 2 is for runs with the current tools, and for nothing else. */

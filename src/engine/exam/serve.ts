@@ -1,5 +1,5 @@
-import { labs, read } from 'virtual:labs';
 import { Catalogue } from '../../lab/catalogue';
+import { builtInLabs as labs, readBuiltInLab as read } from '../labs/built-in';
 import type { RecheckOrder } from '../recheck/order';
 import { simulations } from '../simulations';
 import { fetchPreview } from '../worlds/prebuilt-worlds';

@@ -254,7 +254,7 @@ export class Explainer implements ExplainerPort {
 
   #orderFor({ id, files }: Lab, moment: Moment): ExplainOrder {
     const { world, lab } = this.engine;
-    return { lab: lab ?? id, files, moment, seed: world.lab?.seed ?? 1 };
+    return { lab: lab ?? id, files, moment, begun: world.lab?.begun, seed: world.lab?.seed ?? 1 };
   }
 
   #start(ladder: Ladder, lab: Lab, isForTerminal: boolean): void {

@@ -11,6 +11,8 @@ export interface ExplainOrder {
   readonly lab: string;
   readonly files: LabFiles;
   readonly moment: Moment;
+  /** Of a step that began on the student's own machines. */
+  readonly begun?: World;
   /** Of the lab's variant. */
   readonly seed: number;
   /** Without one, the work is only replayed, so that the next order is answered sooner. */

@@ -7,13 +7,15 @@ import { branchesOf } from '../replay/input-log';
 import { stageWithLab } from '../replay/lab-stage';
 import { SessionReader } from '../replay/session-work';
 import type { Stage } from '../replay/stage';
+import { rememberOwnStart } from '../steps/own-starts';
 import type { ExplainOrder } from './order';
 import type { ExplainReport } from './report';
 
 /** A student asks again a few commands later. Their earlier lines and the solution have been played by then. */
 let latest: { readonly key: string; readonly reader: SessionReader; readonly replay: Replay } | undefined;
 
-async function replayOf({ lab: id, files, moment, seed }: ExplainOrder, stage: Stage): Promise<Replay> {
+async function replayOf({ lab: id, files, moment, begun, seed }: ExplainOrder, stage: Stage): Promise<Replay> {
+  rememberOwnStart(moment, begun);
   const [{ origin }] = branchesOf(moment);
   const key = JSON.stringify([id, files, origin]);
   const known = latest?.key === key ? latest : undefined;

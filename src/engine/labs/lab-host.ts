@@ -10,7 +10,7 @@ export function labHostOf(engine: EngineContext): LabHost {
       return engine.language;
     },
     get labs() {
-      return labSession.catalogue.labs;
+      return labSession.catalogue.labs.filter(({ part }) => !part);
     },
     get open() {
       return labSession.lab;

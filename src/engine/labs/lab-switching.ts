@@ -1,9 +1,10 @@
 import { toolSetOf } from '../../kernel/tool-set';
 import { studentSeed } from '../../lab/format/variables';
+import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { LabState } from '../persistence/world-store';
-import type { Origin } from '../replay/input-log';
+import { branchesOf, type Origin } from '../replay/input-log';
 import type { TimelineBranch } from '../timeline/branch';
 import { beginAttempt, endChallenge } from './attempt';
 
@@ -14,19 +15,34 @@ export const seedOf = (student: string | undefined): number | undefined =>
 const seedToKeep = ({ lab }: World): number | undefined =>
   lab?.seed ?? (lab?.id.includes('@') ? lab.setupSeed : undefined);
 
+async function beginningOf(engine: EngineContext, tools: ToolSetName): Promise<{ world: World; origin: Origin }> {
+  const { startWorlds, labSession, timeline } = engine;
+  const { lab, ownSite, name } = engine.world;
+
+  // A step that began on the student's own machines begins there again.
+  if (lab?.begun?.lab) {
+    const world = { ...lab.begun, lab: { ...lab.begun.lab, begun: lab.begun } };
+    const [{ origin }] = branchesOf(timeline.log.moment);
+    return { world, origin: 'start' in origin ? origin : { world } };
+  }
+
+  const { world, start } =
+    ownSite && engine.lab === null
+      ? await startWorlds.ofSite(ownSite, tools)
+      : await startWorlds.of(labSession.lab?.id ?? null, name, seedToKeep(engine.world), tools);
+  return { world, origin: { start } };
+}
+
 /** Restores the start world of the open lab, or the default world if no lab is open. Can be undone. */
 export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.world)): Promise<void> {
-  const { startWorlds, labSession, timeline, persistence } = engine;
-  const { rehearsal, ownSite } = engine.world;
+  const { labSession, timeline, persistence } = engine;
+  const { rehearsal } = engine.world;
   if (rehearsal && engine.lab === null) {
     const { openRehearsal } = await import('../rehearsal');
     await openRehearsal(rehearsal, (copy) => replaceWorld(engine, copy, 'reset', { world: copy }, null));
     return;
   }
-  const { world, start } =
-    ownSite && engine.lab === null
-      ? await startWorlds.ofSite(ownSite, tools)
-      : await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, seedToKeep(engine.world), tools);
+  const { world, origin } = await beginningOf(engine, tools);
   await engine.examClock.catchUp();
   await engine.act(() => {
     // A finish of a moment ago has to end its attempt before the next one begins.
@@ -34,7 +50,7 @@ export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.w
     timeline.leave(engine.world);
     engine.checkpoint('reset');
     persistence.setExam(null);
-    engine.install(world, { start });
+    engine.install(world, origin);
     labSession.forgetVerdicts();
     beginAttempt(engine);
   });

@@ -7,6 +7,7 @@ import type { Resumption } from '../../shell/resumption';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import type { EarlierWork } from '../class/run';
 import type { SimulationPort, TerminalEvents, TerminalPort } from '../ports';
 import type { FaultRequest } from '../protocol';
 import type { Upload } from '../terminals/transfer-types';
@@ -77,6 +78,8 @@ export interface Start {
   readonly setup?: string;
   /** Outside labs: the user's own machines. `world` is then only their name. */
   readonly site?: World['ownSite'];
+  /** In a lab with steps: the parts that the student went through on these machines, the first first. */
+  readonly earlier?: EarlierWork[];
   /** The run came from a link and can't be handed in. Marked at the start, so that every fork of it has the mark. */
   readonly shared?: boolean;
   /** The run was continued from a backup. It counts, and the instructor is told. */
@@ -127,7 +130,9 @@ export function isUntouched({ origin, entries }: Branch, count = entries.length)
   const isWork = ({ deed }: Entry) =>
     deed.kind === 'fault' || deed.kind === 'answer' || (deed.kind === 'keys' && /[\r\n]/.test(deed.data));
   if (entries.some((entry, at) => at < count && isWork(entry))) return false;
-  return 'from' in origin ? isUntouched(origin.from.branch, origin.from.entries) : 'start' in origin;
+  return 'from' in origin
+    ? isUntouched(origin.from.branch, origin.from.entries)
+    : 'start' in origin && !origin.start.earlier;
 }
 
 export const releaseOf = ({ release }: { readonly release?: string }): string => release ?? UNVERSIONED_RELEASE;

@@ -32,6 +32,7 @@ export async function stageWithLab(
     onlyLab: lab,
     lab: async () => lab,
     async start(start) {
+      if (start.earlier) return (await import('../steps/carried-start')).carriedStart(stage, start, lab);
       if (course && hasSameStart(course, files)) return stage.start(start);
       if (!course || loaded.lab.values.size > 0) return withToolSet(await lab.start(start.seed), start.tools);
       // The build makes the start world of a course lab with seed 1, and the page reseeds it.

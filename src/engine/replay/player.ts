@@ -275,7 +275,7 @@ export class Player {
       get withheld() {
         return player.#withheld;
       },
-      labs: stage.labs.labs,
+      labs: stage.labs.labs.filter(({ part }) => !part),
       open: lab,
       grade: async () => (await lab?.grade(this.#world)) ?? [],
       hint: async (goal, step) => (await lab?.hint(this.#world, goal, step)) ?? null,

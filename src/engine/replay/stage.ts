@@ -19,11 +19,13 @@ export function stageOf(
   { startWorlds, labSession }: { startWorlds: StartWorlds; labSession: Pick<LabSession, 'catalogue' | 'load'> },
   factory: SimulationFactory,
 ): Stage {
-  return {
+  const stage: Stage = {
     factory,
     labs: labSession.catalogue,
-    start: (start) => startWorlds.make(start),
+    start: async (start) =>
+      start.earlier ? (await import('../steps/carried-start')).carriedStart(stage, start) : startWorlds.make(start),
     lab: async ({ lab }) =>
       lab && labSession.catalogue.labs.some(({ id }) => id === lab.id) ? labSession.load(lab.id) : null,
   };
+  return stage;
 }

@@ -1,4 +1,4 @@
-import { labs, read } from 'virtual:labs';
+import { builtInLabs as labs, readBuiltInLab as read } from '../labs/built-in';
 import { labCatalogue } from '../labs/catalogue';
 import { simulations } from '../simulations';
 import { FIRST_WORLD } from '../worlds/prebuilt-worlds';

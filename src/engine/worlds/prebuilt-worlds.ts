@@ -1,4 +1,6 @@
 import { labWorlds, prebuilt } from 'virtual:start-worlds';
+import { entryOf } from '../../kernel/records';
+import { ownerOf } from '../../lab/steps/outline';
 import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from '../../lab/worlds/folded-world';
 import type { World } from '../../world/world';
 import { fetchFile } from '../downloads/download';
@@ -30,9 +32,18 @@ export function fetchPreview(lab: string): Promise<LabPreview | undefined> {
 
 /** A start world made at build time; undefined when there is none. */
 export async function fetchWorld(name: string): Promise<World | undefined> {
+  const lab = name.replace(/^lab\//, '');
+  const owner = lab === name ? undefined : ownerOf(lab);
+  if (owner === undefined) return fetchFolded<World>(name);
+
+  // The checkpoints of a lab with steps are much alike, so they share a file.
+  return entryOf(await fetchFolded<Record<string, World>>(`steps/${owner}`), lab);
+}
+
+async function fetchFolded<Content>(name: string): Promise<Content | undefined> {
   if (prebuilt(name) === undefined) return undefined;
   const [folded, parts] = await Promise.all([fetchPrebuilt<FoldedWorld>(name), commonParts()]);
-  return folded && parts && unfoldWorld(folded, parts);
+  return folded && parts && (unfoldWorld(folded, parts) as Content);
 }
 
 function commonParts(): Promise<Parts | undefined> {

@@ -80,6 +80,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     world: file.world,
     topology: file.topology ?? null,
     after: file.after ?? null,
+    part: file.part,
     machines: file.machines,
     faults: file.faults ?? [],
     minutes: file.minutes ?? null,

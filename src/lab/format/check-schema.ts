@@ -136,6 +136,15 @@ export const behaviour = z.strictObject({
     en: "The service that a resource belongs to works for its clients, as the topology's client sees it.",
     ko: '리소스가 속한 서비스가 클라이언트 입장에서 동작합니다. 구성도의 클라이언트와 같은 기준입니다.',
   }),
+  stillWorks: optional(
+    z.strictObject({
+      except: optional(list(resource), { en: 'The services that may end.', ko: '없어져도 되는 서비스입니다.' }),
+    }),
+    {
+      en: 'Each service that worked at the start still does, with the same addresses, directories and content. In a goal, it also gives each a tile in the test.',
+      ko: '시작할 때 동작하던 모든 서비스가 같은 주소, 디렉터리, 내용으로 계속 동작합니다. 목표에 쓰면 시험에 서비스마다 타일이 생깁니다.',
+    },
+  ),
   mayRun: optional(z.strictObject({ resource, on: anyMachine }), {
     en: 'No location constraint, standby or maintenance keeps the cluster from moving a resource to a node.',
     ko: '위치 제약 조건, 스탠바이, 유지보수 모드가 리소스를 그 노드로 옮기는 것을 막지 않습니다.',

@@ -34,7 +34,8 @@ export function isBinary(content: string): boolean {
 }
 
 /** Whether a file is parsed as part of the lab, unlike pictures and handouts. */
-export const isSource = (path: string): boolean => /^((right|wrong)\/.*\.sh|[^/]*\.(yaml|md|sh))$/.test(path);
+export const isSource = (path: string): boolean =>
+  /^(steps\/[^/]+\/)?((right|wrong)\/.*\.sh|[^/]*\.(yaml|md|sh))$/.test(path);
 
 /** Whether a file was left by a file manager, an editor or git. */
 export const isLitter = (path: string): boolean => /(^|\/)(\.[^./]|__MACOSX|Thumbs\.db$|desktop\.ini$)|~$/.test(path);

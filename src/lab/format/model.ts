@@ -25,9 +25,10 @@ import type { Values } from './variables';
 import type { WeaknessId } from './weakness-ids';
 
 /** A check of what the cluster does. Exactly one check is set. */
-export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy' | 'unharmed'> & {
+export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy' | 'unharmed' | 'stillWorks'> & {
   readonly unharmed?: BehaviourFile['unharmed'] & { readonly lab: () => Lab };
   readonly brokenBy?: Extract<BehaviourFile['brokenBy'], { faults: unknown }> & { readonly lab: () => Lab };
+  readonly stillWorks?: BehaviourFile['stillWorks'] & { readonly lab: () => Lab };
   readonly survives?: readonly StressKind[];
   /** One entry of a goal's `keeps`. */
   readonly keeps?: { readonly subject: string; readonly lab: () => Lab };
@@ -165,6 +166,8 @@ export interface Trial {
   readonly weaknesses?: { readonly lab: () => Lab; readonly tolerated: readonly Tolerance[] };
   /** The trial only repeats the goals of this lab, which tolerates every weakness. */
   readonly samples?: () => Lab;
+  /** The trial looks at each service that worked at the start, and has no actions or expectations. */
+  readonly stillWorks?: Behaviour['stillWorks'];
   readonly always: { readonly text: Translated; readonly expression: string; readonly predicate: Predicate } | null;
 }
 
@@ -190,6 +193,8 @@ export interface Lab {
   readonly world: string;
   readonly topology: TopologyFile | null;
   readonly after: string | null;
+  /** Of the slides or the exercise of a step. */
+  readonly part?: LabFile['part'];
   /** `before.sh`, which runs before the lab begins. */
   readonly before: Script | null;
   readonly machines: readonly string[];

@@ -194,6 +194,17 @@ export const labSchema = z.strictObject({
     en: 'Marks a copy without solutions. It is written when the lab is packed for students.',
     ko: '풀이를 뺀 사본이라는 표시입니다. 학생용으로 묶을 때 자동으로 기록됩니다.',
   }),
+  part: optional(
+    z.strictObject({
+      of: field(z.string(), { en: 'The id of the lab with the steps.', ko: '단계가 있는 실습의 id입니다.' }),
+      kind: field(z.enum(['slides', 'exercise']), { en: 'slides or exercise.', ko: 'slides 또는 exercise입니다.' }),
+      position: field(z.int(), { en: 'Its place among the parts, from 0.', ko: '0부터 세는 순서입니다.' }),
+    }),
+    {
+      en: 'Marks the slides or the exercise of a step. It is written when a lab with steps is read.',
+      ko: '단계의 슬라이드나 연습이라는 표시입니다. 단계가 있는 실습을 읽을 때 자동으로 기록됩니다.',
+    },
+  ),
   goals: field(list(goal, 1), { en: 'What students are to reach.', ko: '학생이 이루어야 할 목표입니다.' }),
   hints: optional(list(hint), { en: 'Help for each goal.', ko: '목표별 힌트입니다.' }),
   unaided: optional(z.boolean(), {

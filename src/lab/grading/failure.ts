@@ -73,6 +73,13 @@ export function noResource(selector: string): Failure {
   return { reason: { ko: `해당하는 리소스가 없습니다: ${first}`, en: `There is no such resource: ${first}` } };
 }
 
+/** A service that worked when the lab began. */
+export interface EarlierService {
+  readonly id: string;
+  /** Null if it still works. */
+  readonly complaint: Translated | null;
+}
+
 /** The outcome of a trial that compares a cluster with an earlier one, or with a promise. */
 export interface Comparison {
   readonly isWorse: boolean;
@@ -90,6 +97,7 @@ export interface Comparison {
   readonly isUnneeded?: true;
   /** Of a disaster: what came of it in a few words, and the customers' longest wait if it was survived. */
   readonly summary?: { readonly outcome: Translated; readonly outageMs?: Millis };
+  readonly services?: readonly EarlierService[];
   /** The derived trials that were passed. */
   readonly tried?: readonly Translated[];
   /** The faults that `moments` show. */

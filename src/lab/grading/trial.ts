@@ -36,7 +36,7 @@ type Told = Pick<TrialResult, 'headline' | 'detail'>;
 
 /** One run of a trial. */
 export interface Attempt
-  extends Pick<Comparison, 'isUnjudged' | 'scenarioKind' | 'derivedKind' | 'lostWrites' | 'summary'> {
+  extends Pick<Comparison, 'isUnjudged' | 'scenarioKind' | 'derivedKind' | 'lostWrites' | 'summary' | 'services'> {
   readonly result: TrialResult;
   /** The actions that were performed, with machines in place of `runs(…)` and `spare(…)`. */
   readonly actions: readonly ActionFile[];
@@ -73,7 +73,7 @@ export const runTrial = async (trial: Trial, world: World): Promise<TrialResult>
 
 /** Undefined unless the trial compares the cluster with an earlier one, or with a promise. */
 async function comparison(
-  { id, title, noWorse, weaknesses, samples, promise, disaster }: Trial,
+  { id, title, noWorse, weaknesses, samples, stillWorks, promise, disaster }: Trial,
   world: World,
   explains: boolean,
   { progress }: TrialOptions = {},
@@ -84,6 +84,7 @@ async function comparison(
     (disaster && (await (await import('./disasters')).judgeDisaster(disaster, world, async () => progress?.()))) ??
     (noWorse && (await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains))) ??
     (samples && (await (await import('./weaknesses/goal-samples')).compareSamples(samples(), world))) ??
+    (stillWorks && (await (await import('./still-works')).compareEarlierServices(stillWorks, world))) ??
     (weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains)));
   if (!compared) return undefined;
   const { isWorse, isUnneeded, detail, actions = [], ...seen } = compared;

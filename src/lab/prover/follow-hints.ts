@@ -11,7 +11,7 @@ import { performAction } from '../grading/actions';
 import { adviceFor, afterTyping } from '../grading/advice';
 import { unmetVisibleGoals } from '../grading/goals';
 import { latchGoals, settle } from '../grading/settle';
-import { startOf } from '../worlds/start-of';
+import { originOf, startOf } from '../worlds/start-of';
 
 /** A path of more hints than this counts as a loop. */
 const HINTS_MAX = 60;
@@ -107,7 +107,7 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
 }
 
 async function fromStart(lab: Lab, student: World, actions: readonly ActionFile[]): Promise<World> {
-  const sandbox = new Sandbox(await startOf(lab, { seed: student.lab?.seed, tools: student.tools }));
+  const sandbox = new Sandbox(await startOf(lab, originOf(student)));
   for (const action of actions) {
     await performAction(sandbox, action);
     await latchGoals(lab, sandbox);

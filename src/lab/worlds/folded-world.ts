@@ -61,7 +61,7 @@ export class WorldFolder {
     return this.#common.parts;
   }
 
-  fold(world: World): FoldedWorld {
+  fold(world: World | Readonly<Record<string, World>>): FoldedWorld {
     const root = this.#nodeOf(world) as ValueNode;
     const uses = countUses([root], this.#common.numbers);
     const own = new PartWriter(this.#common.numbers, (node) => (uses.get(node) ?? 0) > 1);

@@ -24,7 +24,7 @@ import type { Lab, Script } from '../format/model';
 import { LabError, placed } from '../format/problem';
 import { SEALED_START, sittingOf } from '../format/sitting-key';
 import { machinesOf, performAction } from '../grading/actions';
-import { invariantsOf } from '../grading/invariants';
+import { comparesWithSetup, comparesWithStart, progressAtStart } from './progress';
 import { rememberStart } from './starts';
 import { storedWorld } from './store';
 import { withoutSetupTraces, withoutTypedHistory } from './typed-history';
@@ -62,16 +62,14 @@ export async function labWorld(
     return (await import('./sealed-start')).sealedStartOf(template);
 
   const lab = template.variant(seed);
-  const { source, after, minutes, locked } = lab;
+  const { source, after, minutes } = lab;
   const origin = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
   const base = await withToolSet(withLabelEnforcement(origin, lab.enforcesLabels), lab.tools);
   if (toolSetOf(base) !== toolSetOf(lab))
     throw new LabError([source.problem([after === null ? 'world' : 'after'], FIELDS.otherTools(toolSetOf(base)))]);
-  const invariants = invariantsOf(lab);
-  // A drill's debrief looks back at the healthy world too, whatever its exam does.
-  const isCompared = lab.exam.some(({ noWorse }) => noWorse) || (locked.includes('causes') && lab.faults.length > 0);
+  const isCompared = comparesWithSetup(lab);
   const stages: World[] = [];
   const onStage = (world: World) => {
     stages.push(world);
@@ -79,16 +77,7 @@ export async function labWorld(
   };
   const prepared = await preparedWorld(lab, base, isCompared ? { ...observer, onStage } : observer);
   if (isCompared) setups.set(lab, { seed, stages: [stages[0] ?? base, ...stages.slice(1)] });
-  const progress = {
-    id: lab.id,
-    reached: {},
-    ...(invariants.length > 0 && { invariants }),
-    ...(lab.goals.some(({ checks }) => checks.some(({ behaviour }) => behaviour?.brokenBy)) && { injected: [] }),
-    ...(lab.values.size > 0 && { seed }),
-    ...((isCompared || comparesWithStart(lab)) && { setupSeed: seed }),
-    ...(locked.length > 0 && { locked: [...locked] }),
-    ...(locked.includes('causes') && { began: prepared.sequence }),
-  };
+  const progress = progressAtStart(lab, prepared, seed);
   const world = { ...(hidesSetup(lab) ? withoutSetupTraces(base, prepared) : prepared), lab: progress };
   rememberStart(lab, world);
   if (minutes === null) return world;
@@ -100,10 +89,6 @@ export async function labWorld(
 
 /** Students are to find what is wrong by themselves. A drill keeps the record for its debrief, and hides it with `causes`. */
 const hidesSetup = ({ locked }: Lab): boolean => locked.includes('diagnosis') && !locked.includes('causes');
-
-/** After a reload such a lab's start is built again, and even its random values, such as passwords' salts, must be the same. */
-const comparesWithStart = ({ goals }: Lab): boolean =>
-  goals.some(({ checks }) => checks.some(({ behaviour }) => behaviour?.unharmed));
 
 /**
  * A lab's start world for a student who chose `tools`. The choice is applied after the set-up, so that the set-up scripts of

@@ -8,9 +8,14 @@ import { knownStart } from './starts';
 interface Origin {
   readonly seed?: number;
   readonly tools?: ToolSetName;
+  readonly begun?: World;
 }
 
-export const originOf = (world: World): Origin => ({ seed: world.lab?.seed, tools: world.tools });
+export const originOf = (world: World): Origin => ({
+  seed: world.lab?.seed,
+  tools: world.tools,
+  begun: world.lab?.begun,
+});
 
 const builtStart = async (lab: Lab, seed: number) => (await import('./lab-world')).labWorld(lab, seed, async () => lab);
 
@@ -18,11 +23,13 @@ const beginningOf = async (lab: Lab, seed = 1): Promise<World> => knownStart(lab
 
 /** The world in which a student began a lab. */
 export async function startOf(lab: Lab, origin: Origin): Promise<World> {
-  return withToolSet(await beginningOf(lab, origin.seed), origin.tools);
+  return origin.begun ?? withToolSet(await beginningOf(lab, origin.seed), origin.tools);
 }
 
 /** The start of this very world. The known start may be another attempt's, with other random values. */
 export async function exactStartOf(lab: Lab, world: World): Promise<World> {
+  if (world.lab?.begun) return world.lab.begun;
+
   const setupSeed = world.lab?.setupSeed;
   const start = await beginningOf(lab, setupSeed ?? world.lab?.seed);
   const isExact = setupSeed === undefined || start.lab?.setupSeed === setupSeed;

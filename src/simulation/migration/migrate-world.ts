@@ -59,8 +59,11 @@ export function migrateWorld(saved: World & Waived, release: string): World {
   const { lab } = world;
   // A lab's start says whether it enforces labels, and its input is replayed on that start.
   if (!lab && isBefore(release, '2.0.0')) world = withFields(world, { enforcesLabels: true });
-  if (lab?.handedIn)
-    world = withFields(world, { lab: withFields(lab, { handedIn: migrateWorld(lab.handedIn, release) }) });
+  for (const field of ['handedIn', 'begun'] as const) {
+    const kept = world.lab?.[field];
+    if (world.lab && kept)
+      world = withFields(world, { lab: withFields(world.lab, { [field]: migrateWorld(kept, release) }) });
+  }
 
   const marked = withFields(mapSystems(world, updateAgentScripts), { buildDefaults: true });
   return CONVERSIONS.reduce((each, convert) => convert(each), marked);

@@ -21,6 +21,7 @@ export function validateWorld(world: World): void {
   checkShape(world, 'World', []);
   checkConsistency(world, '');
   if (world.lab?.handedIn) checkConsistency(world.lab.handedIn, 'lab.handedIn.');
+  if (world.lab?.begun) checkConsistency(world.lab.begun, 'lab.begun.');
 }
 
 function checkShape(value: unknown, shape: Schema[string], at: readonly string[]): void {

@@ -7,6 +7,7 @@ import { OUTCOMES } from './messages';
 import { failedOutcome, passedOutcome, recoveredOutcome, unscoredOutcome } from './outcome';
 import { PICTURE_OF_KIND } from './pictures';
 import { derivedTile, derivedTileId, type PlannedTile, planTiles } from './plan';
+import { serviceTiles } from './service-tiles';
 import type { FaultPicture, TestTile } from './tile-view';
 
 /** What a tile plays. */
@@ -62,7 +63,10 @@ export class TileBoard {
   }
 
   get tiles(): TestTile[] {
-    const tiles = this.#slots.map((slot) => this.#disasterTile(slot) ?? this.#tileOf(slot));
+    const tiles = this.#slots.flatMap((slot) => {
+      const tile = this.#disasterTile(slot) ?? this.#tileOf(slot);
+      return serviceTiles(tile, this.#ended.get(tile.id)?.services);
+    });
     return withOpenTile(tiles, stagedIn(this.#trials));
   }
 

@@ -85,6 +85,8 @@ export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Mome
   // The review leaves out what the lab began with, and what it tolerates.
   if (trial.weaknesses) return { outcome: OUTCOMES.noNewWeakness };
   if (isSearch(trial, picture)) return { outcome: OUTCOMES.nothingFound };
+  // Otherwise each service has its own tile.
+  if (trial.stillWorks) return { outcome: OUTCOMES.noneToKeep };
 
   // A trial needn't ask for the service, but its replay shows it.
   const account = accountOfRun(moments);

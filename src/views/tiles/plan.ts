@@ -46,6 +46,7 @@ function derivedTiles(trials: readonly Trial[]): PlannedTile[] {
 function nameOf(trial: Trial, picture: FaultPicture, others: readonly PlannedTile[]): Translated {
   if (trial.weaknesses) return NAMES.weaknesses;
   if (trial.samples) return NAMES.samples;
+  if (trial.stillWorks) return NAMES.earlierServices;
 
   const title = inBoth((language) => trial.title[language].trim().replace(/\.$/, ''));
   if (trial.disaster && title.en.length <= LONG_TITLE) return title;
@@ -77,7 +78,7 @@ export function planTiles(trials: readonly Trial[]): PlannedTile[] {
 
     const chapter = trial.disaster?.chapter;
     const name = nameOf(trial, picture, [...derived, ...authored]);
-    (trial.weaknesses || trial.samples ? reviews : authored).push({
+    (trial.weaknesses || trial.samples || trial.stillWorks ? reviews : authored).push({
       id,
       picture,
       name,

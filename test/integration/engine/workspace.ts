@@ -6,6 +6,7 @@ import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import type { WorldStore } from '../../../src/engine/persistence/world-store';
+import type { LabCatalogue } from '../../../src/engine/ports';
 import type { EngineNotice, FromEngine, RequestName, Requests, ToEngine } from '../../../src/engine/protocol';
 import { simulations } from '../../../src/engine/simulations';
 import { readFileIfThere } from '../../../src/machine/files';
@@ -27,8 +28,9 @@ export class Workspace {
     world: string,
     machines: readonly string[],
     readonly store: WorldStore,
+    labs: LabCatalogue,
   ) {
-    const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world, seed: () => 1 };
+    const options = { factory: simulations, labs, store, world, seed: () => 1 };
     this.engine = new Engine({ ...options, wallClock: realWallClock(), emit: (notice) => this.#receive(notice) });
     this.#host = new EngineHost(
       this.engine,
@@ -38,8 +40,13 @@ export class Workspace {
     this.#machines = machines;
   }
 
-  static async open(world: string, machines: readonly string[], store: WorldStore = memoryStore()): Promise<Workspace> {
-    const workspace = new Workspace(world, machines, store);
+  static async open(
+    world: string,
+    machines: readonly string[],
+    store: WorldStore = memoryStore(),
+    labs: LabCatalogue = labCatalogue([], async () => ({})),
+  ): Promise<Workspace> {
+    const workspace = new Workspace(world, machines, store, labs);
     await new ImportedLabs(workspace.engine, store).list();
     await workspace.engine.start(null, false, { world });
     await workspace.engine.persistence.restore(workspace.engine.lab);

@@ -25,6 +25,7 @@ const BEHAVIOURS = Object.keys({
   fenceable: true,
   running: true,
   works: true,
+  stillWorks: true,
   mayRun: true,
   takesOver: true,
   servedAt: true,
@@ -61,6 +62,13 @@ const SAMPLE_TRIAL: Trial = {
     en: 'The goals also hold with other clients and nodes.',
   },
 };
+
+/** The goal only names the first service that suffers. */
+function earlierServicesTrial(goals: readonly Goal[]): Trial[] {
+  const [stillWorks] = goals.flatMap(({ checks }) => checks.flatMap(({ behaviour }) => behaviour?.stillWorks ?? []));
+  const title = { ko: '기존 서비스가 계속 동작합니다.', en: 'The earlier services still work.' };
+  return stillWorks ? [{ ...WEAKNESS_TRIAL, id: 'earlier-services', title, stillWorks }] : [];
+}
 
 /** Results name trials by their ids, so an author's own trial keeps its id. */
 function withFreeId(trial: Trial, { exam = [], promises = [] }: LabFile): Trial {
@@ -135,7 +143,9 @@ export class Compiler {
           ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
         })),
         ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at, file.staged ?? false)),
-        ...[...this.#weaknessTrial(file), ...this.#sampleTrial(file, goals)].map((trial) => withFreeId(trial, file)),
+        ...[...earlierServicesTrial(goals), ...this.#weaknessTrial(file), ...this.#sampleTrial(file, goals)].map(
+          (trial) => withFreeId(trial, file),
+        ),
       ].map((trial) => ({
         ...trial,
         // The restart already waits for cached writes.
@@ -282,7 +292,8 @@ export class Compiler {
     const puzzle = Array.isArray(brokenBy) ? { faults: brokenBy } : brokenBy;
     const broken = puzzle && { brokenBy: { ...puzzle, lab: this.lab } };
     const unharmed = check.unharmed && { unharmed: { ...check.unharmed, lab: this.lab } };
-    const behaviour = served ?? survived ?? broken ?? unharmed ?? (name ? { [name]: check[name] } : null);
+    const stillWorks = check.stillWorks && { stillWorks: { ...check.stillWorks, lab: this.lab } };
+    const behaviour = served ?? survived ?? broken ?? unharmed ?? stillWorks ?? (name ? { [name]: check[name] } : null);
     return {
       path,
       expression: holds ?? answer ?? null,

@@ -45,10 +45,13 @@ function ofFields({ goals, exam, values, passMark }: Lab, source: Source): Probl
     goals.every(({ level, guard }) => level !== 'required' || guard)
   )
     problems.push(source.problem(['goals', 0, 'level'], FIELDS.noneRequired()));
-  for (const [at, { id, expect, always, noWorse, weaknesses, samples, promise, disaster }] of exam.entries()) {
+  for (const [
+    at,
+    { id, expect, always, noWorse, weaknesses, samples, stillWorks, promise, disaster },
+  ] of exam.entries()) {
     if (exam.findIndex((other) => other.id === id) < at)
       problems.push(source.problem([...((promise ?? disaster)?.path ?? ['exam', at]), 'id'], FIELDS.sameId(id)));
-    if (expect.length === 0 && !always && !noWorse && !weaknesses && !samples && !promise && !disaster)
+    if (expect.length === 0 && !always && !noWorse && !weaknesses && !samples && !stillWorks && !promise && !disaster)
       problems.push(source.problem(['exam', at, 'expect'], FIELDS.noExpectation()));
     if (!promise || !Array.isArray(promise.keepsGoals)) continue;
     const ids = goals.map((goal) => goal.id);

@@ -1,0 +1,105 @@
+/** The check `stillWorks` and its trial: clients still get what they got when the lab began. */
+import { findResources } from '../../analysis/facts/primitives';
+import { problemText } from '../../analysis/judge/messages';
+import { type Observation, observe, type ServiceState } from '../../analysis/judge/observe';
+import { ask } from '../../analysis/judge/request';
+import { addressesOf, directoriesOf, type Service } from '../../analysis/judge/services';
+import { checkBaselineOf } from '../../analysis/stress/baseline';
+import { joined, type Translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import type { Behaviour } from '../format/model';
+import { originOf, startOf } from '../worlds/start-of';
+import { complaintOf } from './client';
+import type { Comparison, EarlierService, Failure } from './failure';
+import { unwatched } from './invariants';
+
+type StillWorks = NonNullable<Behaviour['stillWorks']>;
+
+const MESSAGES = {
+  suffers: (service: string): Translated => ({
+    ko: `시작할 때 동작하던 ${service} 서비스에 문제가 생겼습니다.`,
+    en: `${service} worked when you began, and no longer does.`,
+  }),
+  gone: { ko: '클러스터 구성에 없습니다.', en: "It is no longer in the cluster's configuration." },
+  disabled: (resource: string): Translated => ({
+    ko: `${resource} 리소스가 비활성화되어 있습니다.`,
+    en: `${resource} is disabled.`,
+  }),
+  lostAddress: (address: string): Translated => ({
+    ko: `${address} 주소를 잃었습니다.`,
+    en: `It has lost its address ${address}.`,
+  }),
+  lostDirectory: (directory: string): Translated => ({
+    ko: `${directory} 디렉터리를 더 이상 마운트하지 않습니다.`,
+    en: `It no longer mounts ${directory}.`,
+  }),
+  allWork: (services: readonly string[]): Translated => ({
+    ko: `시작할 때와 같이 동작합니다: ${services.join(', ')}`,
+    en: `These work as they did when you began: ${services.join(', ')}.`,
+  }),
+  none: { ko: '시작할 때 동작하던 서비스가 없습니다.', en: 'No service was working when you began.' },
+};
+
+/** Another service may answer at its address by chance, so what it is made of comes first. */
+function lostPart(earlier: Service, now: Service): Translated | null {
+  const disabled = [...now.disabled, ...(now.isDisabled ? now.primitives : [])].find(({ id }) =>
+    earlier.primitives.some((each) => each.id === id),
+  );
+  if (disabled) return MESSAGES.disabled(disabled.id);
+
+  const address = addressesOf(earlier).find((each) => !addressesOf(now).includes(each));
+  if (address) return MESSAGES.lostAddress(address);
+
+  const directory = directoriesOf(earlier).find((each) => !directoriesOf(now).includes(each));
+  return directory ? MESSAGES.lostDirectory(directory) : null;
+}
+
+/** The judge takes a changed page or a removed server for the administrator's wish. Here the first answers count. */
+function lostAnswer({ id }: Service, then: Observation, { world, services }: Observation): Translated | null {
+  const answers = then.addresses.flatMap((each) => each.answers).filter(({ service }) => service === id);
+  const configured = services.map(({ service }) => service);
+  const [problem] = answers.flatMap(
+    (answer) => ask(world, answer, configured, { ...answer, seen: undefined }).problem ?? [],
+  );
+
+  return problem ? problemText(problem) : null;
+}
+
+function complaintAbout({ service }: ServiceState, then: Observation, now: Observation): Translated | null {
+  const state = now.services.find((each) => each.service.id === service.id);
+  if (!state) return MESSAGES.gone;
+
+  return lostPart(service, state.service) ?? complaintOf(state) ?? lostAnswer(service, then, now);
+}
+
+async function earlierServices({ lab, except = [] }: StillWorks, world: World): Promise<EarlierService[]> {
+  const { observation: then } = await checkBaselineOf(unwatched(await startOf(lab(), originOf(world))));
+  const ended = except.flatMap(
+    (selector) => findResources(then.world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id) ?? [],
+  );
+  const working = then.services.filter(
+    ({ problem, service: { id, primitives } }) =>
+      !problem && !ended.includes(id) && primitives.some(({ type }) => type !== 'Dummy'),
+  );
+
+  const now = observe(world, then);
+  return working.map((state) => ({ id: state.service.id, complaint: complaintAbout(state, then, now) }));
+}
+
+const complaintsOf = (services: readonly EarlierService[]): Translated[] =>
+  services.flatMap(({ id, complaint }) => (complaint ? joined(MESSAGES.suffers(id), complaint) : []));
+
+export async function earlierServiceFailure(check: StillWorks, world: World): Promise<Failure | null> {
+  const [reason] = complaintsOf(await earlierServices(check, world));
+  return reason ? { reason } : null;
+}
+
+export async function compareEarlierServices(check: StillWorks, present: World): Promise<Comparison> {
+  const { world } = await checkBaselineOf(unwatched(present));
+  const services = await earlierServices(check, world);
+  const complaints = complaintsOf(services);
+  const fine = services.length > 0 ? MESSAGES.allWork(services.map(({ id }) => id)) : MESSAGES.none;
+
+  const isWorse = complaints.length > 0;
+  return { isWorse, detail: isWorse ? joined(...complaints) : fine, services, moments: [world] };
+}

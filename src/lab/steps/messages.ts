@@ -1,0 +1,37 @@
+import { say } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
+
+/** For authors. */
+export const STEPS = {
+  empty: () =>
+    say({
+      ko: ['단계에 내용이 없습니다.', 'slides나 exercise를 씁니다.'],
+      en: ['the step has nothing to do', 'give it slides, an exercise or both'],
+    }),
+  needsOwnStart: (lab: string, field: string) =>
+    say({
+      ko: [
+        `${lab} 실습은 ${field} 때문에 자신의 시작 상태에서만 할 수 있습니다.`,
+        '다른 실습을 고르거나 이 단계에 goals를 직접 씁니다.',
+      ],
+      en: [
+        `${lab} has ${field}, which needs that lab's own start`,
+        'name another lab, or write the goals in this step',
+      ],
+    }),
+  notFound: (text: string, lab: string) =>
+    say({
+      ko: [`${lab} 실습에 없는 내용입니다: ${text}`, '고치거나 지웁니다.'],
+      en: [`${lab} has no ${text}`, 'correct it, or take it out'],
+    }),
+  noLab: (field: string) =>
+    say({
+      ko: [`${field} 필드에는 lab 필드가 필요합니다.`, '가져올 실습을 lab에 쓰거나 이 필드를 지웁니다.'],
+      en: [`${field} needs a lab`, 'name the lab that the exercise is taken from, or take this out'],
+    }),
+};
+
+export const EARLIER_GOAL: Translated = {
+  ko: '앞에서 만든 서비스가 계속 동작합니다.',
+  en: 'What you built earlier goes on working.',
+};

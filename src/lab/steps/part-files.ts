@@ -1,0 +1,140 @@
+/** Makes an ordinary lab of each part, so that nothing else needs to know about steps to grade, prove or revise one. */
+import { entryOf } from '../../kernel/records';
+import type { Language } from '../../text/translated';
+import type { LabFiles } from '../format/files';
+import { textFor } from '../format/languages';
+import { LabError, placed } from '../format/problem';
+import type { Path } from '../format/reading/source';
+import type { GoalFile, LabFile } from '../format/schema';
+import { EARLIER_GOAL, STEPS } from './messages';
+import type { Part } from './outline';
+import type { ExerciseFile, StepFile } from './schema';
+import { readSteppedLab, type SteppedLab } from './stepped-lab';
+import { type TakenLab, takeLab } from './taken-lab';
+
+/** Rejects with MistakeError if there is no such lab. */
+export type ReadLabFiles = (id: string) => Promise<LabFiles>;
+
+const SLIDES_FILES: Readonly<Record<string, string>> = {
+  'slides.ko.md': 'ko.md',
+  'slides.en.md': 'en.md',
+  'slides.sh': 'solution.sh',
+};
+
+/** Where a part is described in `lab.yaml`. */
+export const pathOf = ({ file }: SteppedLab, { step, kind }: Part): Path => [
+  'steps',
+  file.steps.findIndex(({ id }) => id === step),
+  kind,
+];
+
+/** The files that a part has in its step's folder: the path that each has in the part, and the one that its author knows. */
+export function ownPathsOf(files: LabFiles, { step, kind }: Part): Map<string, string> {
+  const folder = `steps/${step}/`;
+
+  return new Map(
+    Object.keys(files).flatMap((path) => {
+      const name = path.slice(folder.length);
+      const ofSlides = entryOf(SLIDES_FILES, name);
+      const isOwn =
+        path.startsWith(folder) && (kind === 'slides' ? ofSlides || !/\.(md|sh|yaml)$/.test(name) : !ofSlides);
+      return isOwn ? [[ofSlides ?? name, path] as const] : [];
+    }),
+  );
+}
+
+/** An entry takes the place of the one that has its id. */
+function merged<Entry extends { readonly id?: string }>(taken: readonly Entry[] = [], own: readonly Entry[] = []) {
+  const replacementOf = (entry: Entry) => own.find(({ id }) => id !== undefined && id === entry.id);
+  const kept = taken.map((entry) => replacementOf(entry) ?? entry);
+  return [...kept, ...own.filter((entry) => !kept.includes(entry))];
+}
+
+const earlierGoal = (ends: readonly string[] = []): GoalFile => ({
+  id: 'earlier',
+  guard: true,
+  text: EARLIER_GOAL,
+  settling: '!idle',
+  checks: [{ stillWorks: { except: [...ends] } }],
+});
+
+function exerciseFields({ lab, replace, without, ends, ...own }: ExerciseFile, taken: Partial<LabFile>) {
+  const tolerated = [taken.tolerated ?? [], own.tolerated ?? []];
+
+  return {
+    ...taken,
+    ...own,
+    goals: [...merged(taken.goals, own.goals), ...(ends === 'all' ? [] : [earlierGoal(ends)])],
+    // The first hint that fits is given.
+    hints: [...(own.hints ?? []), ...(taken.hints ?? [])],
+    exam: merged(taken.exam, own.exam),
+    promises: merged(taken.promises, own.promises),
+    tolerated: tolerated.includes('all') ? 'all' : tolerated.flat(),
+    exempt: [...(taken.exempt ?? []), ...(own.exempt ?? [])],
+  };
+}
+
+const SECTION = /^## /m;
+
+/** The taken text tells of its own lab's machines before its first section. A step's text without sections replaces only that. */
+function textsOf(taken: LabFiles, own: LabFiles): LabFiles {
+  const textIn = (language: Language) => {
+    const [introduction, text] = [textFor(own, language), textFor(taken, language)];
+    const sections = text.search(SECTION);
+    if (introduction === '') return text;
+
+    return SECTION.test(introduction) || sections < 0
+      ? introduction
+      : `${introduction.trimEnd()}\n\n${text.slice(sections)}`;
+  };
+
+  return { 'ko.md': textIn('ko'), 'en.md': textIn('en') };
+}
+
+async function takenBy(stepped: SteppedLab, part: Part, exercise: ExerciseFile, read: ReadLabFiles): Promise<TakenLab> {
+  const { source } = stepped;
+  const path = pathOf(stepped, part);
+  const { lab } = exercise;
+
+  if (lab === undefined) {
+    const needing = (['replace', 'without'] as const).filter((field) => exercise[field]);
+    if (needing.length > 0)
+      throw new LabError(needing.map((field) => source.problem([...path, field], STEPS.noLab(field))));
+    return { fields: {}, files: {} };
+  }
+
+  const files = await placed(source.place([...path, 'lab']), () => read(lab));
+  return takeLab(exercise, files, (within, mistake) => source.problem([...path, ...within], mistake));
+}
+
+/** The files of one part of the lab `files`. Throws LabError. */
+export async function partFiles(files: LabFiles, part: Part, read: ReadLabFiles): Promise<LabFiles> {
+  const stepped = readSteppedLab(files);
+  const { steps, topology, ...common } = stepped.file;
+  const { slides, exercise = {} } = steps.find(({ id }) => id === part.step) as StepFile;
+  const own = Object.fromEntries([...ownPathsOf(files, part)].map(([name, path]) => [name, files[path] as string]));
+
+  const previous = stepped.parts[part.position - 1];
+  const startFiles = previous
+    ? []
+    : Object.entries(files).filter(([path]) => ['before.sh', common.world].includes(path));
+  const labOf = (fields: object, content: LabFiles): LabFiles => ({
+    ...content,
+    ...Object.fromEntries(startFiles),
+    'lab.yaml': JSON.stringify({
+      ...common,
+      ...fields,
+      ...(previous ? { after: previous.id } : { topology }),
+      id: part.id,
+      title: part.title,
+      part: { of: part.of, kind: part.kind, position: part.position },
+    }),
+  });
+
+  // Slides have no test, and their text is their help.
+  if (part.kind === 'slides')
+    return labOf({ ...slides, tolerated: 'all', unaided: true }, { ...own, ...textsOf({}, own) });
+
+  const taken = await takenBy(stepped, part, exercise, read);
+  return labOf(exerciseFields(exercise, taken.fields), { ...taken.files, ...own, ...textsOf(taken.files, own) });
+}

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import { problemText } from '../../../src/lab/format/problem';
+import { checkSteps } from '../../../src/lab/steps/check-steps';
+import { DAY_YAML, dayCatalogue } from './day';
+
+async function check(changed: Record<string, string>, steps?: string[]) {
+  const catalogue = dayCatalogue(changed);
+  const proof = await checkSteps(await catalogue.files('day'), {
+    find: (id) => catalogue.lab(id),
+    only: ['nothing', 'solution', 'near-miss'],
+    steps,
+  });
+  const problems = proof.findings.flatMap((finding) => finding.problems).map((each) => problemText(each, 'en'));
+
+  return { proof, problems };
+}
+
+test('the parts can be read by their ids, and are not listed as labs', async () => {
+  const catalogue = dayCatalogue();
+
+  expect(catalogue.labs.map(({ id }) => id)).toEqual(['spare-address']);
+  expect(catalogue.parts.map(({ id }) => id)).toEqual([
+    'day--notes--slides',
+    'day--notes',
+    'day--address--slides',
+    'day--address',
+  ]);
+  expect(catalogue.has('day--dinner')).toBe(false);
+  expect((await catalogue.lab('day--address')).after).toBe('day--address--slides');
+});
+
+test('an exercise takes its lab with the replacements, without the set-up and the guided text', async () => {
+  const lab = await dayCatalogue().lab('day--address');
+
+  expect(lab.goals.map(({ id, text }) => [id, text.en])).toEqual([
+    ['runs', 'spare has 192.168.90.201.'],
+    ['earlier', 'What you built earlier goes on working.'],
+  ]);
+  expect(lab.before).toBeNull();
+  expect(lab.text.en).toBe('# Beside the website\n\n## What to do\n\nProvide 192.168.90.201.');
+  expect(lab.text.ko).toBe(lab.text.en);
+});
+
+test('every part is proved from its checkpoint', async () => {
+  const { proof, problems } = await check({});
+
+  expect(problems).toEqual([]);
+  expect(proof.findings.find(({ kind }) => kind === 'near-miss')).toMatchObject({
+    demand: "address, exercise: wrong/stops-website.sh doesn't pass",
+    goals: ['earlier'],
+  });
+});
+
+test('an exercise that its slides have already done is not proved', async () => {
+  const slides = { 'day/steps/notes/slides.sh': 'node1# mkdir notes; touch notes/today\n' };
+
+  expect((await check(slides, ['notes'])).problems).toEqual([expect.stringMatching(/^lab\.yaml:10: .*note/)]);
+});
+
+test.each([
+  ['lab: spare-address', 'lab: spare-adress', /^lab\.yaml:19: there is no lab spare-adress/],
+  ['192.168.90.200:', '192.168.90.222:', /^lab\.yaml:20: .*spare-address has no 192\.168\.90\.222/],
+  ['[tidy]', '[tdy]', /^lab\.yaml:21: .*spare-address has no tdy/],
+  ['id: address', 'id: notes', /^lab\.yaml:14: /],
+  ['id: address', 'id: my--address', /^lab\.yaml:14: /],
+  ['ends: all', 'end: all', /^lab\.yaml:12: .*write ends/],
+])('the mistake of writing %s as %s is named with its line', async (right, wrong, message) => {
+  const { problems } = await check({ 'day/lab.yaml': DAY_YAML.replace(right, wrong) });
+
+  expect(problems).toEqual([expect.stringMatching(message)]);
+});
+
+test('a mistake in a script is named by the file that its author has', async () => {
+  const { problems } = await check({ 'day/steps/notes/slides.sh': 'node1# mkdir nodes\nnode1# cd notes\n' }, ['notes']);
+
+  expect(problems[0]).toMatch(/^steps\/notes\/slides\.sh:2: /);
+});

@@ -1,0 +1,147 @@
+// A student goes through a lab with steps, and an instructor grades what they hand in.
+import { expect, onTestFinished, test } from 'vitest';
+import { checkResult } from '../../../src/engine/class/check';
+import { handIn } from '../../../src/engine/class/hand-in';
+import { type Result, resultSchema, sealed } from '../../../src/engine/class/result';
+import type { Run } from '../../../src/engine/class/run';
+import { labCatalogue } from '../../../src/engine/labs/catalogue';
+import type { WorldStore } from '../../../src/engine/persistence/world-store';
+import { stageOf } from '../../../src/engine/replay/stage';
+import { simulations } from '../../../src/engine/simulations';
+import { Workspace } from '../engine/workspace';
+import { dayCatalogue, NEW_ADDRESS } from './day';
+
+const COPY = { ko: '내 머신', en: 'My machines' };
+
+async function open(store?: WorldStore): Promise<Workspace> {
+  const course = dayCatalogue();
+  const parts = course.parts.map((part) => ({ id: part.id, title: part.title, world: '', prepared: true, part }));
+  const page = await Workspace.open(
+    'bare',
+    ['node1'],
+    store,
+    labCatalogue(parts, (id) => course.files(id)),
+  );
+  onTestFinished(() => page.engine.close());
+
+  if (!store) await page.enter('lab.open', { lab: 'day--notes--slides' });
+  return page;
+}
+
+const goOn = (page: Workspace, lab: string) => page.enter('step.goOn', { lab });
+
+/** Through the first step and the second one's slides, with a file that no checkpoint has. */
+async function reachLastExercise(page: Workspace): Promise<void> {
+  await page.type(0, 'mkdir notes; echo mine > own');
+  await goOn(page, 'day--notes');
+  await page.type(0, 'touch notes/today');
+  await goOn(page, 'day--address--slides');
+  await page.type(0, 'rm -rf notes; touch plan');
+  expect(await goOn(page, 'day--address')).toEqual([]);
+}
+
+async function resultOf({ engine }: Workspace): Promise<Result> {
+  await engine.labLoaded();
+  const { file, refused } = await handIn(engine, stageOf(engine, simulations), 'Student', true);
+  expect(refused).toBeNull();
+  return resultSchema.parse(JSON.parse(file));
+}
+
+async function grade({ engine }: Workspace, result: Result) {
+  const stage = stageOf(engine, simulations);
+  return checkResult(result, (await stage.labs.files?.(result.lab)) ?? {}, stage);
+}
+
+test("each exercise is graded on the student's machines, and later destruction costs it nothing", async () => {
+  const page = await open();
+  await reachLastExercise(page);
+  await page.type(0, NEW_ADDRESS);
+  expect(page.file('node1', '/root/own')).toBe('mine\n');
+
+  const last = await resultOf(page);
+  expect(last.run?.start.earlier?.map(({ run }) => run.start.lab)).toEqual([
+    'day--notes--slides',
+    'day--notes',
+    'day--address--slides',
+  ]);
+  expect((await grade(page, last)).score).toEqual({ points: 1, of: 1, passed: true });
+
+  await page.enter('lab.open', { lab: 'day--notes' });
+  expect((await grade(page, await resultOf(page))).score.passed).toBe(true);
+  expect(page.failures).toEqual([]);
+});
+
+test('an exercise begins only after its slides, and not if it is done already', async () => {
+  const page = await open();
+  expect(await goOn(page, 'day--notes')).toMatchObject([{ kind: 'unfinished', goal: { en: 'The folder exists.' } }]);
+
+  await page.type(0, 'mkdir notes; touch notes/today');
+  expect(await goOn(page, 'day--notes')).toMatchObject([{ kind: 'built', goal: { en: 'The note exists.' } }]);
+  await expect(goOn(page, 'day--address')).rejects.toThrow("doesn't follow");
+  expect(page.engine.lab).toBe('day--notes--slides');
+
+  expect(await goOn(page, 'day--address--slides')).toEqual([]);
+  expect(page.engine.lab).toBe('day--address--slides');
+});
+
+test.each([
+  ['did the exercise beforehand', 'mkdir notes', 'mkdir notes; touch notes/today', /built/],
+  ['skipped the slides', 'mkdir notes', 'true', /unfinished/],
+])('a result whose earlier work %s is refused', async (_, typed, forged, reason) => {
+  const page = await open();
+  await page.type(0, typed);
+  await goOn(page, 'day--notes');
+  await page.type(0, 'mkdir -p notes; touch notes/today');
+  const result = await resultOf(page);
+
+  const run: Run = JSON.parse(JSON.stringify(result.run).replace(typed, forged));
+  await expect(grade(page, sealed({ ...result, run }))).rejects.toThrow(reason);
+});
+
+test("taking an earlier service's address fails after a reload too, and the test names that service", async () => {
+  const first = await open();
+  await reachLastExercise(first);
+  await first.ask('save', null);
+  await first.engine.close();
+
+  const page = await open(first.store);
+  await page.type(0, NEW_ADDRESS);
+  const tiles = async () => (await page.ask('lab.exam', null)).tiles?.map(({ name, state }) => [name.en, state]);
+  expect(await tiles()).toEqual([['web', 'passed']]);
+
+  await page.type(0, 'pcs resource delete vip; pcs resource create mine IPaddr2 ip=192.168.90.200 --wait');
+  const verdicts = await page.engine.labSession.lab?.grade(page.engine.world);
+  expect(verdicts?.at(-1)?.reason.en).toBe(
+    'web worked when you began, and no longer does. It has lost its address 192.168.90.200.',
+  );
+});
+
+test('a service that the student had removed before the exercise is not asked for', async () => {
+  const page = await open();
+  await goOn(page, 'day--address--slides');
+  await page.type(0, 'pcs resource delete web; touch plan');
+  await goOn(page, 'day--address');
+  await page.type(0, NEW_ADDRESS);
+
+  expect((await grade(page, await resultOf(page))).score.passed).toBe(true);
+});
+
+test("starting a step over returns to the student's machines, and catching up keeps them as a cluster", async () => {
+  const page = await open();
+  await reachLastExercise(page);
+  await page.type(0, 'echo later > own');
+  await page.enter('reset', null);
+  expect(page.file('node1', '/root/own')).toBe('mine\n');
+
+  await page.enter('step.catchUp', { lab: 'day--address', name: COPY });
+  expect(page.file('node1', '/root/own')).toBeUndefined();
+  expect(page.file('node1', '/root/notes/today')).toBe('');
+  await page.type(0, NEW_ADDRESS);
+  const result = await resultOf(page);
+  expect(result.run?.start.earlier).toBeUndefined();
+  expect((await grade(page, result)).score.passed).toBe(true);
+
+  const copy = page.engine.persistence.clusters.own.find(({ name }) => name.en === COPY.en);
+  await page.enter('cluster.switch', { id: copy?.id ?? '' });
+  expect(page.file('node1', '/root/own')).toBe('mine\n');
+});
