@@ -2,11 +2,13 @@
  * `node tools/run.mjs bench/grading.ts --baseline CHECKOUT [--only ID,…]`: the processor time of opening a task, against a drill,
  * and of the tests of the course's exercises, against the last release.
  */
+
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Figure } from '../src/cli/bench/figure';
+import { labIds } from '../tools/lab-ids';
 import { openingFigures } from './grading/opening';
 import { AS_QUICK } from './last-release';
 import { report } from './report';
@@ -26,8 +28,7 @@ function testTimes(checkout: string, labs: readonly string[]): number[] {
 
 function testFigure(baseline: string, only?: string): Figure {
   const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
-  const labs =
-    only?.split(',') ?? readdirSync('labs').filter((lab) => isExercise(lab) && existsSync(join(baseline, 'labs', lab)));
+  const labs = only?.split(',') ?? labIds().filter((lab) => isExercise(lab) && existsSync(join(baseline, 'labs', lab)));
 
   const own = testTimes('.', labs);
   const earlier = testTimes(baseline, labs);

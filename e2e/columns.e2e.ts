@@ -1,8 +1,9 @@
 // The terminal has 80 columns, whatever is open. One page opens many worlds, since loading it is the slow part.
-import { readdirSync } from 'node:fs';
+
 import { expect, test } from '@playwright/test';
 import { CHAPTERS } from '../src/lab/worlds/chapters';
 import { CLUSTER_IDS } from '../src/lab/worlds/practice-clusters';
+import { labIds } from '../tools/lab-ids';
 import { LabScreen } from './lab-screen';
 
 const PROJECTOR = { width: 1280, height: 720 };
@@ -46,7 +47,7 @@ test('in every checkpoint and Sandbox cluster', async ({ page }) => {
   }
 });
 
-const LABS = readdirSync('labs');
+const LABS = labIds();
 
 for (let from = 0; from < LABS.length; from += LABS_PER_PAGE) {
   const labs = LABS.slice(from, from + LABS_PER_PAGE);

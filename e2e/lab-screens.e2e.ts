@@ -1,8 +1,10 @@
 // Opens each lab once, and checks its layout, the fit of its picture and its legibility on the way.
-import { readdirSync, readFileSync } from 'node:fs';
+
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { parse } from 'yaml';
 import { parseScript } from '../src/simulation/scripts/script';
+import { labIds } from '../tools/lab-ids';
 import { LabColumn } from './lab-column';
 import { LabScreen, TEST_MS } from './lab-screen';
 
@@ -32,7 +34,7 @@ const SLIPS = new Map<string, Slip>([
   ['fence-levels', { command: 'pcs resource ban web node2', repair: 'pcs resource clear web' }],
 ]);
 const FAILING_RESOURCE = 'pcs resource create broken ocf:heartbeat:IPaddr2 ip=10.9.9.9; sleep 10';
-const LABS = readdirSync('labs').map((id): Lab => parse(readFileSync(`labs/${id}/lab.yaml`, 'utf8')));
+const LABS = labIds().map((id): Lab => parse(readFileSync(`labs/${id}/lab.yaml`, 'utf8')));
 const LABS_PER_PAGE = 14;
 
 const isExercise = ({ exercise }: Lab) => exercise?.startsWith('ex');

@@ -1,4 +1,5 @@
 /** From a first visit to the prompt, for every practice cluster, checkpoint and chapter, against the median lab. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -6,6 +7,7 @@ import { parse } from 'yaml';
 import type { Figure } from '../../src/cli/bench/figure';
 import { CHAPTERS } from '../../src/lab/worlds/chapters';
 import { CLUSTER_IDS } from '../../src/lab/worlds/practice-clusters';
+import { labIds } from '../../tools/lab-ids';
 import { AS_QUICK, compared } from '../last-release';
 import { median } from '../page/median';
 import { serve } from '../page/site';
@@ -27,14 +29,14 @@ function chaptersWithMachines(): string[] {
 }
 
 const allVisits = () => ({
-  labs: readdirSync('labs'),
+  labs: labIds(),
   clusters: [...CLUSTER_IDS, ...Object.keys(CHAPTERS)],
   chapters: chaptersWithMachines(),
 });
 
 /** An even sample of the labs for their median, and of the others those with large worlds or many services. */
 export const shortVisits = () => ({
-  labs: readdirSync('labs').filter((_, at) => at % SHORT_LAB_STRIDE === 0),
+  labs: labIds().filter((_, at) => at % SHORT_LAB_STRIDE === 0),
   clusters: ['sites', 'nfs'],
   chapters: ['apache', 'drbd-cluster', 'final', 'guests', 'replication'],
 });

@@ -1,6 +1,7 @@
 /** A learner builds the shop over ten visits. How long do its tests, its reopening and its grading take? */
+
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
@@ -9,6 +10,7 @@ import { Shop, STAGES } from '../../e2e/shop';
 import { DEFAULT_LIMIT_SECONDS } from '../../src/classroom/roster/pending';
 import type { Figure } from '../../src/cli/bench/figure';
 import { SHOP_LAB } from '../../src/course/shop';
+import { labIds } from '../../tools/lab-ids';
 import { median } from '../page/median';
 import { serve } from '../page/site';
 import { commandsOfVisit } from './shop-visit';
@@ -24,7 +26,7 @@ const OTHER_LAB = 'lvm';
 
 async function medianPrompt(browser: Browser, url: string): Promise<number> {
   const times: number[] = [];
-  for (const lab of readdirSync('labs').filter((_, at) => at % LAB_STRIDE === 0))
+  for (const lab of labIds().filter((_, at) => at % LAB_STRIDE === 0))
     times.push(await inNewProfile(browser, (page) => visit(page, url, lab)));
 
   return median(times);

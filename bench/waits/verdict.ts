@@ -1,10 +1,12 @@
 /** From pressing *Test my cluster* to its first tile and its verdict, in the course's exercises. Each release tests its own solution. */
+
 import { execFile } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import type { Browser, Page } from '@playwright/test';
 import type { Figure } from '../../src/cli/bench/figure';
+import { labIds } from '../../tools/lab-ids';
 import { AS_QUICK, compared } from '../last-release';
 import { timeCommands } from '../page/enter-to-paint';
 import { median } from '../page/median';
@@ -125,7 +127,7 @@ export async function verdictMs(browser: Browser, checkout: string, lab: string)
 
 export async function compareVerdicts({ browser, baseline, isShort, only }: Comparison): Promise<Figure[]> {
   const isExercise = (lab: string) => /^exercise: ex/m.test(readFileSync(`labs/${lab}/lab.yaml`, 'utf8'));
-  const labs = only ?? (isShort ? SHORT_LABS : readdirSync('labs').filter(isExercise));
+  const labs = only ?? (isShort ? SHORT_LABS : labIds().filter(isExercise));
   const [worlds, earlierWorlds] = await Promise.all([solve('.', labs), solve(baseline, labs)]);
   const [url, earlierUrl] = await Promise.all([serve('.'), serve(baseline)]);
   const rows: Record<'firstTile' | 'atOnce' | 'atOnceBefore' | 'afterReading' | 'enter' | 'enterBefore', number>[] = [];

@@ -11,10 +11,10 @@ import { afterMove, afterRestart, possibleHolders } from '../../src/lab/grading/
 import { settle } from '../../src/lab/grading/settle';
 import { play } from '../../src/lab/prover/play';
 import { labWorld } from '../../src/lab/worlds/lab-world';
-import { listFolder } from '../../tools/folders';
+import { labIds } from '../../tools/lab-ids';
 
 const course = labCatalogue();
-const labs = await Promise.all(listFolder('labs').map((id) => course.lab(id)));
+const labs = await Promise.all(labIds().map((id) => course.lab(id)));
 
 /** Gives the holder's role to a spare node. A cluster without such roles stays as it is. */
 async function swapRoles(start: Baseline, promise: LabPromise, draw: number): Promise<Baseline> {

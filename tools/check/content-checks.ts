@@ -1,7 +1,9 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
 import type { Demand } from '../../src/lab/prover/demands';
+import type { Outlined } from '../../src/lab/steps/outline';
 import { listFolder } from '../folders';
+import { labIds, steppedLabIds } from '../lab-ids';
 import type { Check } from './check';
 import { node, quorate } from './commands';
 
@@ -33,7 +35,7 @@ const DRAWN_EXAMS = 6;
 
 /** The proofs of labs, drills and tasks. */
 export function contentChecks(): Check[] {
-  const ids = listFolder('labs').filter((id) => existsSync(join('labs', id, 'lab.yaml')));
+  const ids = labIds();
   // Taking an exam begins with checking the lab's solutions.
   const withoutExam = ids.filter((id) => ![...FIRST_LABS, ...LABS_WITH_EVERYDAY_EXAMS].includes(id));
   const sweep = [...ids.flatMap(labProofs), ...drillProofs(), ...taskProofs()];
@@ -44,7 +46,21 @@ export function contentChecks(): Check[] {
     { ...labs('lab exams', ['exam'], LABS_WITH_EVERYDAY_EXAMS), replacedIn: 'release' },
     subcommand('task sample', 'task', 'check', 'fence-race'),
     ...ids.map((id): Check => ({ ...labs(`lab exam ${id}`, ['exam'], [id]), run: 'release' })),
+    ...steppedLabIds().flatMap(stepProofs),
     ...sweep.map((check): Check => ({ ...check, run: 'sweep' })),
+  ];
+}
+
+/** Each step is proved on its own, since all of them together take as long as twenty labs. */
+function stepProofs(id: string): Check[] {
+  const { steps }: Outlined = parse(readFileSync(`labs/${id}/lab.yaml`, 'utf8'));
+
+  return [
+    { ...labs(`lab solutions ${id}`, ['nothing', 'solution'], [id]), run: 'release' },
+    ...steps.flatMap(({ id: step }): Check[] => [
+      { ...labs(`lab exam ${id} ${step}`, ['exam'], [id, '--step', step]), run: 'release' },
+      { ...subcommand(`lab proof ${id} ${step}`, 'lab', 'check', '--strict', id, '--step', step), run: 'sweep' },
+    ]),
   ];
 }
 

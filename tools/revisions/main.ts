@@ -12,9 +12,10 @@ if (RELEASE.endsWith('-dev')) {
 }
 
 const catalogue = labCatalogue();
-for (const { id } of catalogue.labs) {
+const labs = [...catalogue.labs, ...catalogue.parts];
+for (const { id } of labs) {
   const path = `content/lab-revisions/${id}.yaml`;
   const kept = existsSync(path) ? readHistory(readFileSync(path, 'utf8')) : [];
   writeFileSync(path, historyText(withRelease(kept, RELEASE, await catalogue.files(id))));
 }
-console.log(`${catalogue.labs.length} labs are kept for ${RELEASE}`);
+console.log(`${labs.length} labs are kept for ${RELEASE}`);

@@ -3,6 +3,7 @@ import { memoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { nearest } from '../../text/nearest';
 import { asTranslated } from '../../text/translated';
+import { STEPS } from '../steps/messages';
 import { assembleLab, SOLUTION, scriptsOf } from './assemble-lab';
 import { CHALLENGE_TEXTS } from './challenge';
 import { isSource, type LabFiles, labPrint, sizeOf, tally } from './files';
@@ -89,6 +90,7 @@ function refuseNewerFormat(source: Source): void {
 
 function shapedFile(source: Source, values: Values): LabFile {
   refuseNewerFormat(source);
+  if (source.valueAt(['steps']) !== undefined) throw new LabError([source.problem(['steps'], STEPS.notAlone())]);
 
   const isInOneLanguage = hasOneLanguage(source);
   const fields = source.mapTexts((text, path) =>

@@ -8,6 +8,17 @@ export const STEPS = {
       ko: ['단계에 내용이 없습니다.', 'slides나 exercise를 씁니다.'],
       en: ['the step has nothing to do', 'give it slides, an exercise or both'],
     }),
+  notAlone: () =>
+    say({
+      ko: [
+        '단계가 있는 실습은 파일이나 링크로 열거나 나누어 줄 수 없습니다.',
+        'quorate lab check로 검증한 뒤, Quorate 소스의 labs 폴더에 넣고 페이지를 빌드합니다.',
+      ],
+      en: [
+        "a lab with steps can't be opened or handed out as a file or a link",
+        "prove it with quorate lab check, put it into the labs folder of Quorate's source, and build the pages",
+      ],
+    }),
   needsOwnStart: (lab: string, field: string) =>
     say({
       ko: [

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
+import { labIds } from '../../../tools/lab-ids';
 import { differences } from '../../../tools/recorder/labs/checkpoint';
 import { missingEvidence } from '../../../tools/recorder/labs/claims';
 import { readEntries, readPlays, recordedPlays, scenarioPath } from '../../../tools/recorder/labs/plays';
@@ -10,7 +11,7 @@ import { readScenario } from '../../../tools/recorder/scenario/read';
 const catalogue = labCatalogue();
 
 test('an entry says of every lab how it is played, or why not', () => {
-  expect(Object.keys(readEntries()).sort()).toEqual(readdirSync('labs').sort());
+  expect(Object.keys(readEntries()).sort()).toEqual(labIds().sort());
 });
 
 const recorded = recordedPlays().map((play) => [play.id, play] as const);

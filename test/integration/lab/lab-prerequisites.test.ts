@@ -9,7 +9,7 @@ import { SHOP_LAB } from '../../../src/course/shop';
 import { builtInCauses } from '../../../src/drills/library';
 import { builtInKinds } from '../../../src/drills/tasks/library';
 import { allCommands } from '../../../src/simulation/families';
-import { listFolder } from '../../../tools/folders';
+import { labIds } from '../../../tools/lab-ids';
 
 /** The course assumes that its readers can use a shell. */
 const SHELL_BASICS = new Set('cat cp echo grep ls mkdir mv printf rm sed sleep test touch'.split(' '));
@@ -74,7 +74,7 @@ test('commands are found in loops, in quotes and behind ssh', () => {
 });
 
 test('every lab belongs to one chapter, but the shop, which runs through the course', () => {
-  expect([...labs.map(({ lab }) => lab), SHOP_LAB].sort()).toEqual(listFolder('labs'));
+  expect([...labs.map(({ lab }) => lab), SHOP_LAB].sort()).toEqual(labIds());
 });
 
 test.each([...labs, shop])('the commands that solve $lab are taught before it', ({ lab, chapter }) => {

@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { labIds } from '../../../tools/lab-ids';
 
 interface Expectation {
   readonly text?: { readonly en?: string };
@@ -16,7 +17,7 @@ const looksAtState = ({ holds, running, servedAt }: Expectation) => (holds ?? ru
 
 // A passed tile repeats these texts as facts, also for work that hasn't met the lab's goals.
 test('an expectation that only looks at a state tells of no fencing, boot or failover', () => {
-  const paths = readdirSync('labs').map((id) => `labs/${id}/lab.yaml`);
+  const paths = labIds().map((id) => `labs/${id}/lab.yaml`);
   const expectations = paths.filter(existsSync).flatMap((path) => {
     const trials: { expect?: Expectation[] }[] = parse(readFileSync(path, 'utf8')).exam ?? [];
     return trials.flatMap((trial) => trial.expect ?? []);

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasSteps } from '../../../src/lab/steps/outline';
 import { listFolder } from '../../folders';
 
 /** Stands for the labs' titles and other summaries, which every page has. */
@@ -12,10 +13,12 @@ const MANUAL_CHUNKS = ['Manual', 'student-guides'];
 const EVERYTHING = [PAGES, 'labs/', 'docs/'];
 
 /** `world-preview-lvm-1a2b3c4d.json` and `lvm-Dmd7LUVh.js` both give `lvm`. */
-const subjectOf = (file: string) => /(?:^|\/)(?:world-(?:lab|preview)-)?([^/]+)-[\w-]{8}\.js(?:on)?$/.exec(file)?.[1];
+const subjectOf = (file: string) => /(?:^|\/)(?:world-(?:lab|preview|steps)-)?([^/]+)-[\w-]{8}\.js(?:on)?$/.exec(file)?.[1];
 
-/** A lab's start may be the end of another. */
+/** A lab's start may be the end of another, and a lab with steps takes its exercises from others. */
 function foldersOf(root: string, lab: string): string[] {
+  if (hasSteps(readFileSync(join(root, 'labs', lab, 'lab.yaml'), 'utf8'))) return ['labs/'];
+
   const chain = new Set([lab]);
 
   // The loop also visits what it adds.
