@@ -58,7 +58,7 @@ const earlierGoal = (ends: readonly string[] = []): GoalFile => ({
   checks: [{ stillWorks: { except: [...ends] } }],
 });
 
-function exerciseFields({ lab, replace, without, ends, ...own }: ExerciseFile, taken: Partial<LabFile>) {
+function exerciseFields({ lab, replace, without, unscored, ends, ...own }: ExerciseFile, taken: Partial<LabFile>) {
   const tolerated = [taken.tolerated ?? [], own.tolerated ?? []];
 
   return {
@@ -97,7 +97,7 @@ async function takenBy(stepped: SteppedLab, part: Part, exercise: ExerciseFile, 
   const { lab } = exercise;
 
   if (lab === undefined) {
-    const needing = (['replace', 'without'] as const).filter((field) => exercise[field]);
+    const needing = (['replace', 'without', 'unscored'] as const).filter((field) => exercise[field]);
     if (needing.length > 0)
       throw new LabError(needing.map((field) => source.problem([...path, field], STEPS.noLab(field))));
     return { fields: {}, files: {} };

@@ -30,6 +30,10 @@ const exercise = z.extend(z.partial(judged), {
     en: "That lab's goals, trials, promises and files to leave out, by id or path.",
     ko: '그 실습에서 뺄 목표, 시험, 보장 조건의 id 또는 파일의 경로입니다.',
   }),
+  unscored: optional(list(z.string()), {
+    en: "That lab's goals that are needed but earn no points, and so may be met before the exercise begins.",
+    ko: '그 실습의 목표 중 필요하지만 점수는 없는 것입니다. 연습을 시작하기 전에 이미 이루어져 있어도 됩니다.',
+  }),
   ends: optional(z.union([z.literal('all'), list(resource)]), {
     en: 'The earlier services that the exercise may end, or all. The others must go on working.',
     ko: '이 연습에서 없애도 되는 기존 서비스 또는 all입니다. 나머지는 계속 동작해야 합니다.',

@@ -1,9 +1,10 @@
 /** What an exercise takes from the lab that it names. */
+import { parse, stringify } from 'yaml';
 import { entryOf } from '../../kernel/records';
 import { escapeRegExp } from '../../shell/bash/pattern';
 import type { Mistake } from '../../text/mistake';
 import { LANGUAGES } from '../../text/translated';
-import { isBinary, type LabFiles } from '../format/files';
+import { isBinary, type LabFiles, REQUIREMENTS_FILE } from '../format/files';
 import { textFor } from '../format/languages';
 import { LabError, type Problem } from '../format/problem';
 import { inTodaysForm } from '../format/reading/old-defaults';
@@ -40,8 +41,16 @@ function withReplacements(files: LabFiles, replace: Readonly<Record<string, stri
   );
 }
 
+/** A requirement goes with the goal or trial that checks it. */
+function withoutRequirements(files: LabFiles, without: readonly string[]): LabFiles {
+  const requirements: { readonly fails: string }[] = parse(files[REQUIREMENTS_FILE] ?? '') ?? [];
+  const kept = requirements.filter(({ fails }) => !without.includes(fails));
+
+  return kept.length === requirements.length ? files : { ...files, [REQUIREMENTS_FILE]: stringify(kept) };
+}
+
 function mistakesIn(exercise: ExerciseFile, file: LabFile, files: LabFiles, complain: Complain): Problem[] {
-  const { lab = '', replace = {}, without = [] } = exercise;
+  const { lab = '', replace = {}, without = [], unscored = [] } = exercise;
   const { goals, exam = [], promises = [] } = file;
   const names = [...[...goals, ...exam, ...promises].map(({ id }) => id), ...Object.keys(files)];
   const comparing = [
@@ -59,13 +68,16 @@ function mistakesIn(exercise: ExerciseFile, file: LabFile, files: LabFiles, comp
     ...without.flatMap((name, at) =>
       names.includes(name) ? [] : complain(['without', at], STEPS.notFound(name, lab)),
     ),
+    ...unscored.flatMap((name, at) =>
+      goals.some(({ id }) => id === name) ? [] : complain(['unscored', at], STEPS.notFound(name, lab)),
+    ),
   ];
 }
 
 /** The slides have shown the commands, so the exercise gets the text that has none, if there is one. Throws LabError. */
 export function takeLab(exercise: ExerciseFile, original: LabFiles, complain: Complain): TakenLab {
-  const { replace = {}, without = [] } = exercise;
-  const files = withReplacements(original, replace);
+  const { replace = {}, without = [], unscored = [] } = exercise;
+  const files = withoutRequirements(withReplacements(original, replace), without);
   const source = new Source(files['lab.yaml'] ?? '');
   const file = inTodaysForm(shaped(inBothLanguages(source), source));
 
@@ -82,7 +94,7 @@ export function takeLab(exercise: ExerciseFile, original: LabFiles, complain: Co
   return {
     fields: {
       ...fields,
-      goals: file.goals.filter(isTaken),
+      goals: file.goals.filter(isTaken).map((goal) => (unscored.includes(goal.id) ? { ...goal, weight: 0 } : goal)),
       hints: file.hints?.filter(({ goal }) => isTaken({ id: goal })),
       exam: file.exam?.filter(isTaken),
       promises: file.promises?.filter(isTaken),

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { problemText } from '../../../src/lab/format/problem';
+import { requirementsOf } from '../../../src/lab/prover/requirements/read';
 import { checkSteps } from '../../../src/lab/steps/check-steps';
+import { obstaclesToBegin } from '../../../src/lab/steps/enter';
 import { DAY_YAML, dayCatalogue } from './day';
 
 async function check(changed: Record<string, string>, steps?: string[]) {
@@ -41,6 +43,25 @@ test('an exercise takes its lab with the replacements, without the set-up and th
   expect(lab.text.ko).toBe(lab.text.en);
 });
 
+test('a requirement is left out with the goal that checks it', async () => {
+  const requirements = `- {says: Provide, without: create, fails: runs}
+- {says: Tidy up, append: 'node1# touch leftover', fails: tidy}`;
+  const lab = await dayCatalogue({ 'spare-address/wrong/requirements.yaml': requirements }).lab('day--address');
+
+  expect(requirementsOf(lab).map(({ fails }) => fails)).toEqual(['runs']);
+});
+
+test.each([
+  ['', ['built']],
+  ['unscored: [tidy]', []],
+])('a goal that is met already keeps an exercise from beginning, unless it is unscored: %s', async (field, kinds) => {
+  const catalogue = dayCatalogue({ 'day/lab.yaml': DAY_YAML.replace('without: [tidy]', field) });
+  const exercise = await catalogue.load('day--address');
+
+  const obstacles = await obstaclesToBegin(exercise.lab, await exercise.start(1));
+  expect(obstacles.map(({ kind }) => kind)).toEqual(kinds);
+});
+
 test('every part is proved from its checkpoint', async () => {
   const { proof, problems } = await check({});
 
@@ -61,6 +82,7 @@ test.each([
   ['lab: spare-address', 'lab: spare-adress', /^lab\.yaml:19: there is no lab spare-adress/],
   ['192.168.90.200:', '192.168.90.222:', /^lab\.yaml:20: .*spare-address has no 192\.168\.90\.222/],
   ['[tidy]', '[tdy]', /^lab\.yaml:21: .*spare-address has no tdy/],
+  ['without: [tidy]', 'unscored: [tdy]', /^lab\.yaml:21: .*spare-address has no tdy/],
   ['id: address', 'id: notes', /^lab\.yaml:14: /],
   ['id: address', 'id: my--address', /^lab\.yaml:14: /],
   ['ends: all', 'end: all', /^lab\.yaml:12: .*write ends/],
