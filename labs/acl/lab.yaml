@@ -238,7 +238,7 @@ hints:
     command:
       machine: node4
       type: >-
-        for n in node{1..4}; do ssh $n 'find /etc /usr/sbin /usr/lib/ocf ! -type l \( -user cluster-monitor -o -perm /022 \)
+        for n in node{1..4}; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'find /etc /usr/sbin /usr/lib/ocf ! -type l \( -user cluster-monitor -o -perm /022 \)
         -exec chown root {} \; -exec chmod go-w {} \;'; done
 
   - {goal: everywhere, each: *others, when: *add-if, nudge: *id, diagnosis: *add-why, command: *add}
@@ -253,20 +253,23 @@ hints:
 
 exam:
   - id: standby
-    title: {ko: cluster-monitor가 node1을 standby로 전환하고 web을 중지하려 합니다., en: cluster-monitor tries to put node1 into standby and to stop web.}
+    title: {ko: cluster-monitor가 node1을 standby로 전환하고 리소스를 중지하려 합니다., en: cluster-monitor tries to put node1 into standby and to stop a resource.}
     weight: 1
     do:
+      - run: {machine: node4, command: pcs resource create trial ocf:pacemaker:Dummy}
       - run:
           machine: node4
-          command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable web"
+          command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable trial"
     expect:
       - within: 15
-        holds: "!('node1.example.com' in machines.node4.cluster.standby) && runs('web') != ''"
+        holds: "!('node1.example.com' in machines.node4.cluster.standby) && !('target-role' in resource('trial').meta)"
         text: {ko: 아무것도 바뀌지 않습니다., en: Nothing changes.}
 
 promises:
   - id: node4-off
-    succeeds: cluster-monitor@node1-3$ crm_mon -1 | grep 'web.*Started'
+    succeeds:
+      - cluster-monitor@node1-3$ crm_mon -1 | grep Online
+      - node1-3# test "$(su - cluster-monitor -c 'crm_mon -1' | grep Started)" = "$(crm_mon -1 | grep Started)"
     under: [power-off]
     on: [node4]
 

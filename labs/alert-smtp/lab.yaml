@@ -57,12 +57,16 @@ goals:
       - each: *nodes
         holds: "'$node.example.com' in machines.$node.cluster.online"
         otherwise: {ko: $node 노드가 온라인이 아니어서 이벤트를 알리지 못합니다., en: '$node is not online, so it reports no events.'}
-      - probe:
-          machine: runs(web)
-          run: rm -f /var/spool/mail/root; crm_resource --resource web --meta --set-parameter target-role --parameter-value Stopped; sleep 5; grep web /var/spool/mail/root
+      # The cluster may have no resource, and without a fence device it would start none.
+      - after:
+          - run: {machine: node4, command: crm_attribute --name stonith-enabled --update false && pcs resource create trial ocf:pacemaker:Dummy}
+          - wait: 5
+        probe:
+          machine: runs(trial)
+          run: rm -f /var/spool/mail/root; crm_resource --resource trial --meta --set-parameter target-role --parameter-value Stopped; sleep 5; grep trial /var/spool/mail/root
         otherwise:
-          ko: 실행 중인 web을 중지해 보아도 해당 노드의 root에게 메일이 오지 않습니다.
-          en: Stopping the running resource web sends no email to root on its node.
+          ko: 실행 중인 리소스를 중지해 보아도 해당 노드의 root에게 메일이 오지 않습니다.
+          en: Stopping a running resource sends no email to root on its node.
 
 hints:
   - goal: agent

@@ -93,7 +93,8 @@ goals:
       ko: 노드를 바꾸는 동안 클러스터가 한 번도 쿼럼을 잃지 않습니다.
       en: The cluster never loses quorum while its nodes change.
     checks:
-      - always: machines.exists(n, machines[n].cluster.quorate && machines[n].cluster.name == 'cluster-lab')
+      # A partition with quorum has one of the two nodes that stay, and a cluster that node4 makes for itself has neither.
+      - always: machines.node1.cluster.quorate || machines.node2.cluster.quorate
         otherwise: {ko: 쿼럼을 가진 노드가 하나도 없었습니다., en: No node had quorum.}
 
 hints:

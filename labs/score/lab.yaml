@@ -104,24 +104,24 @@ hints:
     when: cib('node4', "/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]")
     nudge: *locations
     diagnosis: {ko: 위치 제약 조건의 점수는 모두 합산됩니다. 전부 삭제하고 필요한 세 개만 다시 만듭니다., en: 'The scores of all location constraints add up. Delete them all, then create just the three.'}
-    command: {machine: node4, type: cibadmin --delete-all --force --xpath //rsc_location}
+    command: {machine: node4, type: "cibadmin --delete-all --force --xpath \"//rsc_location[@rsc='A' or @rsc='B' or @rsc-pattern]\""}
   - goal: locations
     when: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
     nudge: *locations
     diagnosis: {ko: '노드=점수 형식으로 지정합니다. 노드 이름은 node1.example.com처럼 전체 이름을 씁니다.', en: 'Write NODE=SCORE, with the full node name, such as node1.example.com.'}
     command: {machine: node4, type: pcs constraint location A prefers node1.example.com=100 node2.example.com=10 && pcs constraint location B prefers node2.example.com=1000}
   - goal: together
-    when: cib('node4', '//rsc_colocation')
+    when: cib('node4', "//rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]")
     nudge: &colocations {ko: pcs constraint colocation에서 어느 리소스가 어느 리소스를 따르는지 확인합니다., en: Check in pcs constraint colocation which resource follows which.}
     diagnosis: {ko: 기존 제약 조건은 방향이나 점수가 다릅니다. 삭제한 뒤 다시 만듭니다., en: 'The existing constraint has a different direction or score. Delete it, then create it again.'}
-    command: &part {machine: node4, type: cibadmin --delete-all --force --xpath //rsc_colocation}
+    command: &part {machine: node4, type: "cibadmin --delete-all --force --xpath \"//rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]\""}
   - goal: together
     when: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
     nudge: {ko: 어느 리소스가 어느 리소스를 따라야 합니까?, en: Which resource should follow which?}
     diagnosis: {ko: '"B with A"는 B가 A를 따른다는 뜻입니다. 점수를 생략하면 INFINITY입니다.', en: '"B with A" means that B follows A. The default score is INFINITY.'}
     command: {machine: node4, type: pcs constraint colocation add B with A}
   - goal: scores
-    when: cib('node4', '/cib/configuration/constraints[count(rsc_colocation) > 1]')
+    when: cib('node4', "/cib/configuration/constraints[count(rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]) > 1]")
     nudge: *colocations
     diagnosis: {ko: 코로케이션 제약 조건이 여러 개이면 점수가 중복해서 더해집니다. 모두 삭제하고 하나만 다시 만듭니다., en: 'With several colocation constraints, scores are added more than once. Delete them all, then create just one.'}
     command: *part

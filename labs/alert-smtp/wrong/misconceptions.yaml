@@ -1,13 +1,13 @@
 - common: alert-agent-on-one-node
   when: >-
-    size(machines.node4.alerts.paths) > 0 && 'alert_smtp.sh' in machines.node4.alerts.agents
-    && ['node1', 'node2', 'node3'].all(n, size(machines[n].alerts.agents) == 0)
+    '/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths && 'alert_smtp.sh' in machines.node4.alerts.agents
+    && ['node1', 'node2', 'node3'].all(n, !('alert_smtp.sh' in machines[n].alerts.agents))
   explains: [agent]
   attempts:
     - from: wrong/one-node.sh
 
 - when: >-
-    size(machines.node4.alerts.paths) > 0
+    '/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths
     && ['node1', 'node2', 'node3', 'node4'].exists(n, 'postfix' in machines[n].packages
     && !machines[n].units.postfix.active)
   ko: >-
