@@ -5,61 +5,306 @@ machines: [node1, node2, node3, node4, host]
 
 steps:
   - id: machines
-    title: {ko: machines, en: machines}
+    title: {ko: 머신 네 대, en: Four machines}
     exercise:
       lab: building
+      # So that a machine that a hint builds suits the later steps.
+      replace: {bus=virtio: bus=scsi, --size 10G: --size 30G}
+      ends: all
+      goals:
+        - id: disks
+          text:
+            ko: 모든 노드의 시스템 디스크가 sda이고, node4의 디스크는 30 GiB입니다.
+            en: The system disk of every node is sda, and that of node4 has 30 GiB.
+          checks:
+            - each: &nodes [node1, node2, node3, node4]
+              probe: {machine: $node, run: findmnt -no SOURCE /, shows: ^/dev/sda}
+              otherwise:
+                ko: $node 머신이 실행 중이 아니거나 시스템 디스크가 scsi 버스에 있지 않습니다.
+                en: $node is not running, or its system disk is not on the scsi bus.
+            - holds: machines.node4.diskGib >= 30
+              otherwise: {ko: node4의 디스크가 30 GiB보다 작습니다., en: The disk of node4 is smaller than 30 GiB.}
+        - id: snapshots
+          text:
+            ko: 노드마다 클러스터 소프트웨어를 설치하기 전의 스냅샷 nodeN-pcs-setup이 있습니다.
+            en: Each node has a snapshot nodeN-pcs-setup from before any cluster software.
+          checks:
+            - each: *nodes
+              probe: {machine: host, run: virsh snapshot-info $node $node-pcs-setup}
+              otherwise: {ko: $node에 $node-pcs-setup 스냅샷이 없습니다., en: $node has no snapshot $node-pcs-setup.}
+            - after:
+                - run:
+                    machine: host
+                    command: for n in node{1..4}; do virsh snapshot-revert $n $n-pcs-setup --running || exit; done
+                - wait: 30
+              holds: >-
+                ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].running && !('pcs' in machines[n].packages)
+                && machines[n].networks.eth1 == 'internal' && password(n, 'root', 'centos'))
+              otherwise:
+                ko: 스냅샷으로 되돌리면 pcs가 설치되어 있거나, eth1이 없거나, root 암호가 다른 노드가 있습니다. 머신을 고친 뒤 스냅샷을 다시 만듭니다.
+                en: After a rollback, a node has pcs, lacks eth1 or has another root password. Put the machine right, and take its snapshot again.
+      hints:
+        - goal: disks
+          when: "'node4' in machines && machines.node4.running && machines.node4.diskGib < 30"
+          nudge: {ko: node4에서 lsblk를 확인합니다., en: Check lsblk on node4.}
+          diagnosis:
+            ko: 디스크의 크기는 이미지를 만들 때 정합니다. node4를 삭제하고 더 큰 이미지로 다시 만듭니다.
+            en: The size is set when the image is built. Remove node4, then create it from a larger image.
+          command: {machine: host, type: virsh destroy node4; virsh undefine node4 --snapshots-metadata --remove-all-storage}
+        - goal: disks
+          each: *nodes
+          when: "'$node' in machines && file('host', '/etc/libvirt/qemu/$node.xml').contains(\"dev='vda'\")"
+          nudge: {ko: virsh domblklist $node 출력을 확인합니다., en: Check virsh domblklist $node.}
+          diagnosis:
+            ko: virtio 버스의 디스크는 vda가 됩니다. 정의만 삭제하고 같은 이미지를 bus=scsi로 다시 가져옵니다.
+            en: A disk on the virtio bus is vda. Remove only the definition, then import the same image with bus=scsi.
+          command: {machine: host, type: virsh destroy $node; virsh undefine $node --snapshots-metadata}
+        - goal: snapshots
+          when: "['node1', 'node2', 'node3', 'node4'].all(n, n in machines && machines[n].running)"
+          nudge: {ko: 노드마다 virsh snapshot-list를 확인합니다., en: Check virsh snapshot-list for each node.}
+          diagnosis:
+            ko: 스냅샷은 머신마다 따로 만듭니다. 같은 이름의 스냅샷이 있으면 먼저 삭제합니다.
+            en: Each machine needs its own snapshot. Delete any earlier one of that name first.
+          command:
+            machine: host
+            type: for n in node{1..4}; do virsh snapshot-delete $n $n-pcs-setup; virsh snapshot-create-as $n $n-pcs-setup; done
 
   - id: cluster
-    title: {ko: cluster, en: cluster}
+    title: {ko: 첫 클러스터, en: The first cluster}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      goals:
+        - id: prepared
+          level: extended
+          latched: true
+          text: {ko: 노드에서 pcsd를 시작했습니다., en: You have started pcsd on the nodes.}
+          checks:
+            - holds: size(machines.filter(n, machines[n].units.pcsd.active)) >= 2
+              otherwise: {ko: pcsd가 실행 중인 노드가 두 대보다 적습니다., en: pcsd is running on fewer than two nodes.}
+        - id: formed
+          level: extended
+          latched: true
+          text: {ko: 클러스터를 만들고 시작했습니다., en: You have set up and started a cluster.}
+          checks:
+            - holds: machines.exists(n, machines[n].cluster.quorate && size(machines[n].cluster.online) >= 2)
+              otherwise: {ko: 두 노드 이상이 온라인인 클러스터가 없습니다., en: No cluster has two or more nodes online.}
+        - id: changed
+          level: extended
+          latched: true
+          text: {ko: node4는 멤버이고 node3은 빠진 클러스터를 만들었습니다., en: You have had a cluster with node4 and without node3.}
+          checks:
+            - holds: machines.node4.cluster.quorate && !machines.node4.cluster.nodes.exists(name, name.startsWith('node3'))
+              otherwise: {ko: node4가 멤버가 아니거나 node3이 아직 클러스터에 있습니다., en: 'node4 is not a member, or node3 still is.'}
+        - id: rolled-back
+          text: {ko: 시연을 마치고 네 머신을 스냅샷으로 되돌렸습니다., en: 'After the demonstration, all four machines are back at their snapshots.'}
+          checks:
+            - holds: reached('prepared')
+              otherwise: {ko: 아직 되돌릴 것이 없습니다. 첫 번째 절부터 시작합니다., en: There is nothing to roll back yet. Begin with the first section.}
+            - &running
+              each: *nodes
+              holds: machines.$node.running
+              otherwise: {ko: $node 머신이 실행 중이 아닙니다., en: $node is not running.}
+            - each: *nodes
+              holds: "!('pcs' in machines.$node.packages)"
+              otherwise: {ko: $node에 아직 pcs가 설치되어 있습니다., en: pcs is still installed on $node.}
     exercise:
       lab: cluster-lab
+      # A snapshot may have them, and the first exercise has given points for them.
+      unscored: [network, names]
+      ends: all
 
   - id: members
-    title: {ko: members, en: members}
+    title: {ko: 노드 추가와 제거, en: Adding and removing nodes}
     exercise:
       lab: node-add-remove
+      # Whoever prepared all four nodes for the last exercise has done this.
+      unscored: [node4-ready]
 
   - id: iscsi
-    title: {ko: iscsi, en: iscsi}
+    title: {ko: iSCSI 공유 디스크, en: Shared disks over iSCSI}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      machines: &from-node4 [node4, node1, node2, node3, host]
+      subject: storage
+      goals:
+        - id: target
+          level: extended
+          latched: true
+          text: {ko: node4에서 디스크를 내보냈습니다., en: You have exported disks from node4.}
+          checks:
+            - holds: machines.node4.target.backstores.exists(b, b.exported)
+              otherwise: {ko: node4에 LUN이 없습니다., en: node4 has no LUN.}
+        - id: disks
+          level: extended
+          latched: true
+          text: {ko: 네 노드 모두에 디스크를 연결했습니다., en: You have connected all four nodes to the disks.}
+          checks:
+            - &connected
+              each: *nodes
+              holds: size(machines.$node.initiator.disks) >= 3
+              otherwise: {ko: $node에 보이는 iSCSI 디스크가 세 개보다 적습니다., en: $node sees fewer than three iSCSI disks.}
+        - id: restored
+          text: {ko: 시연을 마치고 node4를 타깃이 없는 상태로 되돌렸습니다., en: 'After the demonstration, node4 is back without a target.'}
+          checks:
+            - holds: reached('target')
+              otherwise: {ko: 아직 되돌릴 것이 없습니다. 타깃부터 만듭니다., en: There is nothing to restore yet. Set up the target first.}
+            - *running
+            - &no-target
+              holds: size(machines.node4.target.backstores) == 0
+              otherwise: {ko: node4에 아직 백스토어가 있습니다., en: node4 still has backstores.}
     exercise:
       lab: iscsi
+      machines: *from-node4
 
   - id: fencing
-    title: {ko: fencing, en: fencing}
+    title: {ko: 펜싱과 pcs-lab, en: Fencing and pcs-lab}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      machines: *from-node4
+      subject: fencing
+      goals:
+        - id: device
+          level: extended
+          latched: true
+          text: {ko: fence_scsi 장치를 시작했습니다., en: You have started a fence_scsi device.}
+          settling: '!idle'
+          checks:
+            - running: fence_scsi
+        - id: fenced
+          level: extended
+          latched: true
+          text: {ko: 노드 하나를 펜싱하여 디스크에서 그 키를 없앴습니다., en: 'You have fenced a node, which removed its key from the disk.'}
+          checks:
+            - holds: >-
+                reached('device') && size(machines.node4.cluster.online) < size(machines.node4.cluster.nodes)
+                && machines.node4.target.backstores.exists(b, size(b.keys) > 0 && size(b.keys) < size(machines.node4.cluster.nodes))
+              otherwise: {ko: 아직 키를 잃은 노드가 없습니다., en: No node has lost its key yet.}
+        - id: rolled-back
+          text: {ko: 클러스터와 타깃이 남아 있지 않습니다., en: Neither the cluster nor the target is left.}
+          checks:
+            - *running
+            - each: *nodes
+              holds: '!machines.$node.cluster.configured'
+              otherwise: {ko: $node에 아직 클러스터 설정이 있습니다., en: $node still has a cluster configuration.}
+            - *no-target
+        - id: ready
+          text: {ko: '롤백한 네 노드에 주소, 이름, pcsd가 다시 준비되어 있습니다.', en: 'After the rollback, all four nodes have their addresses, names and pcsd again.'}
+          checks:
+            - each: *nodes
+              holds: '!machines.$node.cluster.configured'
+              otherwise: {ko: $node 노드를 아직 롤백하지 않았습니다., en: $node has not been rolled back yet.}
+            - each: *nodes
+              holds: machines.$node.hostname == '$node.example.com'
+              otherwise: {ko: $node의 호스트 이름이 $node.example.com이 아닙니다., en: The host name of $node is not $node.example.com.}
+            - each: *nodes
+              holds: "['1', '2', '3', '4'].all(i, resolves('$node', 'node' + i + '.example.com', '192.168.90.1' + i + '0'))"
+              otherwise: {ko: $node에서 internal 주소로 해석되지 않는 노드 이름이 있습니다., en: 'On $node, not all four names resolve to their internal addresses.'}
+            - each: *nodes
+              holds: password('$node', 'hacluster', 'centos')
+              otherwise: {ko: $node에서 hacluster의 암호가 centos가 아닙니다., en: 'On $node, the password of hacluster is not centos.'}
+            - each: *nodes
+              holds: machines.$node.units.pcsd.active && machines.$node.units.firewalld.active
+              otherwise: {ko: $node에서 pcsd 또는 firewalld가 실행되고 있지 않습니다., en: pcsd or firewalld is not running on $node.}
+            - each: [node2, node3, node4]
+              servedAt: {address: '$node.example.com:2224', from: node1}
+            - servedAt: {address: 'node1.example.com:2224', from: node4}
     exercise:
       lab: pcs-lab
+      # Later slides need the target on node4. Where node2 is meant as the node that stays out, it is kept.
+      replace:
+        node2: node4
+        192.168.90.120: 192.168.90.140
+        node2.example.com: node2.example.com
+        Leave out node2: Leave out node2
+        node2는 포함하지: node2는 포함하지
+        The storage server stays outside: node2 stays outside
+      ends: all
 
   - id: acl
-    title: {ko: acl, en: acl}
+    title: {ko: 접근 제어 목록(ACL), en: Access control lists}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      machines: *from-node4
+      goals:
+        - &members
+          id: members
+          text: {ko: 네 노드가 모두 클러스터에서 온라인입니다., en: All four nodes are online in the cluster.}
+          settling: "['node1', 'node2', 'node3', 'node4'].all(n, machines[n].units.pacemaker.active) && size(machines.node4.cluster.online) < size(machines.node4.cluster.nodes)"
+          checks:
+            - each: *nodes
+              holds: "'$node.example.com' in machines.node4.cluster.nodes"
+              otherwise: {ko: node4의 클러스터에 이름이 $node.example.com인 노드가 없습니다., en: The cluster of node4 has no node named $node.example.com.}
+            - each: *nodes
+              holds: "'$node.example.com' in machines.node4.cluster.online"
+              otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
+            - holds: size(machines.node4.cluster.standby) == 0 && size(machines.node4.cluster.maintenance) == 0
+              otherwise: {ko: 스탠바이 또는 유지보수 모드인 노드가 있습니다., en: A node is in standby or in maintenance.}
+        - id: disks
+          level: extended
+          text: {ko: node2에도 공유 디스크가 보입니다., en: node2 sees the shared disks too.}
+          checks: [*connected]
+        - id: reader
+          level: extended
+          text: {ko: ACL이 켜져 있고 읽기 역할을 가진 사용자가 있습니다., en: 'ACLs are enabled, and a user has a role that reads.'}
+          checks:
+            - holds: same(option('enable-acl'), 'true')
+              otherwise: {ko: ACL이 꺼져 있습니다., en: ACLs are disabled.}
+            - holds: cib('node4', "//acl_role[acl_permission/@kind='read'][@id=//acl_target/role/@id]")
+              otherwise: {ko: 읽기 역할을 가진 사용자가 없습니다., en: No user has a role with a read permission.}
     exercise:
       lab: acl
+      # The slides have enabled ACLs, so an attempt must disable them to be without.
+      replace:
+        'node4# pcs acl enable': "# Precaution: the slides have enabled ACLs already.\nnode4# pcs acl enable"
+        'without: acl enable': 'append: node4# pcs acl disable'
+      # These need the resource web.
+      without: [service, wrong/second-role.sh]
 
   - id: alerts
-    title: {ko: alerts, en: alerts}
+    title: {ko: 알림, en: Alerts}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      machines: *from-node4
+      goals:
+        - id: alert
+          level: extended
+          text: {ko: 모든 노드에 있는 스크립트가 수신자와 함께 알림으로 등록되어 있습니다., en: 'A script that every node has is registered as an alert, with a recipient.'}
+          checks:
+            - holds: cib('node4', '//alert/recipient')
+              otherwise: {ko: 수신자가 있는 알림이 없습니다., en: There is no alert with a recipient.}
+            - each: *nodes
+              holds: machines.node4.alerts.paths.exists(path, file('$node', path) != '')
+              otherwise: {ko: $node에 알림의 스크립트가 없습니다., en: $node lacks the alert's script.}
+        - *members
     exercise:
       lab: alert-smtp
 
   - id: scores
-    title: {ko: scores, en: scores}
+    title: {ko: 기본 명령과 점수, en: Everyday commands and scores}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      machines: *from-node4
+      goals:
+        - id: can-run
+          text: {ko: 클러스터가 리소스를 시작할 수 있습니다., en: The cluster can start resources.}
+          checks:
+            - holds: same(option('stonith-enabled'), 'false') || size(fenceDevices('node1')) > 0
+              otherwise: {ko: 펜싱이 켜져 있는데 펜스 장치가 없습니다., en: 'Fencing is enabled, and there is no fence device.'}
+            - holds: "!same(option('maintenance-mode'), 'true')"
+              otherwise: {ko: 클러스터가 유지보수 모드입니다., en: The cluster is in maintenance mode.}
+        - id: placed
+          level: extended
+          latched: true
+          text: {ko: 리소스를 선호하는 노드에서 실행해 보았습니다., en: You have run a resource on the node that it prefers.}
+          settling: '!idle'
+          checks:
+            - holds: machines.node4.cluster.resources.exists(id, runs(id) != '' && preference(runs(id), id) > 0)
+              otherwise: {ko: 위치 제약 조건이 선호하는 노드에서 실행 중인 리소스가 없습니다., en: No resource is running on a node that a location constraint prefers.}
+        - *members
     exercise:
       lab: score
 
   - id: recovery-site
-    title: {ko: recovery-site, en: recovery-site}
+    title: {ko: 재해 복구 사이트, en: A recovery site}
     exercise:
       lab: dr
+      replace:
+        'node1# pcs cluster setup': "node1# pcs cluster destroy --all\nnode1# pcs cluster setup"
+      ends: all
 
   - id: lvm
     title: {ko: lvm, en: lvm}

@@ -52,6 +52,22 @@ describe.each(labs.filter(({ id }) => FOLLOWED.includes(id)))('the guided text o
   });
 });
 
+describe.each(catalogue.parts.filter(({ kind }) => kind === 'slides'))('the slides $id', ({ id }) => {
+  test('have the same commands and output in both languages', async () => {
+    const { text } = await catalogue.lab(id);
+    expect(fencesOf(text.ko)).toEqual(fencesOf(text.en));
+  });
+
+  test('print what they quote, and lead to their exercise', { timeout: 600_000 }, async () => {
+    const lab = await catalogue.lab(id);
+    const reader = await readerOf(lab, 'course');
+    expect(await followGuide(lab, lab.text.en, reader)).toEqual([]);
+
+    const end = await settle(lab, reader.sandbox.closed());
+    expect(unmetRequiredGoals(lab, await grade(lab, end))).toEqual([]);
+  });
+});
+
 test.each([
   [
     'a quote that is only in the command',

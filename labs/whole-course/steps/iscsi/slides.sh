@@ -1,7 +1,39 @@
+# A snapshot of node4.
+node4# pcs cluster stop
 host# virsh snapshot-create-as --domain node4 --name node4-before-iscsi
-node4# dnf install targetcli -y; systemctl enable --now target; firewall-cmd --add-service=iscsi-target; mkdir -p /var/lib/iscsi_disks
-node4# for b in sdb sdc sdd; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
+node4# pcs cluster start --wait
+# The target.
+node4# dnf install targetcli -y
+node4# systemctl enable --now target
+node4# firewall-cmd --permanent --add-service=iscsi-target
+node4# firewall-cmd --reload
+node4# mkdir -p /var/lib/iscsi_disks
+node4# targetcli backstores/fileio create sdb /var/lib/iscsi_disks/sdb.img 2G
+node4# targetcli backstores/fileio create sdc /var/lib/iscsi_disks/sdc.img 2G
+node4# targetcli backstores/fileio create sdd /var/lib/iscsi_disks/sdd.img 2G
 node4# targetcli iscsi/ create iqn.2023-02.com.example:blocks
-node4# for b in sdb sdc sdd; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns/ create /backstores/fileio/$b; done
-node4# for i in 1 2 3 4; do targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/ create iqn.2023-02.com.example:node$i.init; done; targetcli saveconfig
-node1-4# dnf install iscsi-initiator-utils -y; echo InitiatorName=iqn.2023-02.com.example:$(hostname -s).init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsi iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.140; iscsiadm -m node --login
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns/ create /backstores/fileio/sdb
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns/ create /backstores/fileio/sdc
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns/ create /backstores/fileio/sdd
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/ create iqn.2023-02.com.example:node1.init
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/ create iqn.2023-02.com.example:node2.init
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/ create iqn.2023-02.com.example:node3.init
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/ create iqn.2023-02.com.example:node4.init
+node4# targetcli saveconfig
+node4# targetcli ls
+# The initiators.
+node1-4# dnf install iscsi-initiator-utils -y
+node1# echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi
+node2# echo InitiatorName=iqn.2023-02.com.example:node2.init > /etc/iscsi/initiatorname.iscsi
+node3# echo InitiatorName=iqn.2023-02.com.example:node3.init > /etc/iscsi/initiatorname.iscsi
+node4# echo InitiatorName=iqn.2023-02.com.example:node4.init > /etc/iscsi/initiatorname.iscsi
+node1-4# systemctl restart iscsi iscsid
+node1-4# iscsiadm -m discovery -t sendtargets -p 192.168.90.140
+node1-4# iscsiadm -m node --login
+node1-4# lsblk --scsi
+# Restore node4.
+node1-3# iscsiadm -m node --logout
+node1-3# iscsiadm -m node -o delete
+node4# pcs cluster stop
+host# virsh snapshot-revert --domain node4 --snapshotname node4-before-iscsi --running
+node4# pcs cluster start --wait
