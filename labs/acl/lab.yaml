@@ -262,7 +262,9 @@ exam:
           command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable trial"
     expect:
       - within: 15
-        holds: "!('node1.example.com' in machines.node4.cluster.standby) && !('target-role' in resource('trial').meta)"
+        holds: >-
+          !('node1.example.com' in machines.node4.cluster.standby)
+          && cib('node4', "//primitive[@id='trial'][not(meta_attributes/nvpair[@name='target-role'])]")
         text: {ko: 아무것도 바뀌지 않습니다., en: Nothing changes.}
 
 promises:

@@ -13,7 +13,8 @@
 
 - when: >-
     cib('node4', "//acl_permission[@kind='read'][@xpath='/cib/configuration']")
-    && size(cibValue('node4', "//acl_permission[@xpath='/cib' or @xpath='/cib/status']", 'id')) == 0
+    && !cib('node4', "//acl_role[acl_permission[@xpath='/cib' or @xpath='/cib/status']]"
+    + "[@id=//acl_target[@id='cluster-monitor']/role/@id or @id=//acl_group/role/@id]")
   ko: >-
     설정만 읽을 수 있으면 다 볼 수 있을 것 같습니다.
     그러나 무엇이 어디서 실행되는지는 CIB의 status 영역에 따로 있습니다.
