@@ -34,8 +34,8 @@
       command: '^virsh define (--file )?(?<name>internal|storage)-network\.xml$'
       output: "expecting root element of 'domain', not 'network'"
       why:
-        ko: "`virsh define`은 가상 머신을 정의합니다. 네트워크는 `net-define`으로 정의하고, 시작과 자동 시작도 따로 설정합니다."
-        en: "`virsh define` defines a virtual machine. A network needs `net-define`, and must then be started and set to start with the host."
+        ko: "`virsh define`은 가상 머신을 정의합니다. 네트워크는 `net-define`으로 정의하고, 시작과 자동 시작도 따로 설정합니다. 또 슬라이드의 DHCP 범위에는 가상 IP 192.168.90.250이 들어가므로, internal-network.xml에서 범위를 192.168.90.99까지로 줄이는 것이 좋습니다."
+        en: "`virsh define` defines a virtual machine. A network needs `net-define`, and must then be started and set to start with the host. The slide's DHCP range also covers the virtual IP 192.168.90.250, so it is best to end it at 192.168.90.99 in internal-network.xml."
       fix: here# virsh net-define {{name}}-network.xml && virsh net-start {{name}} && virsh net-autostart {{name}}
     - id: storage-network
       printed: host# virsh define --file storage-network.xml

@@ -84,6 +84,19 @@
         en: "`systemctl start` has no `--enable`. `enable --now` starts a service and makes it start at boot. pcsd must also be running on the node that you add."
       fix: here# systemctl enable --now {{unit}}
 
+- slide: {ko: iSCSI 연습문제, en: The exercise on iSCSI}
+  errata:
+    - id: session-from-before
+      printed: node1# iscsiadm -m node --login
+      output: '1 session requested, but 1 already present'
+      if: |
+        here# lsblk --scsi -no MODEL | grep -w sdb
+        node4# ! targetcli ls backstores/fileio/sdb
+      why:
+        ko: node4를 복구하면 디스크도 사라지지만, 슬라이드는 다른 노드에서 로그아웃하라고 하지 않습니다. 이 노드에는 예전 세션이 남아 있어 예전 디스크가 그대로 보입니다. 로그아웃한 뒤 다시 로그인합니다.
+        en: Restoring node4 removes its disks, but the slide doesn't have the other nodes log out. This node has kept its session, and still lists the old disks. Log out, and log in again.
+      fix: here# iscsiadm -m node --logout && iscsiadm -m node --login
+
 - slide: {ko: 클러스터 재구성 및 상태 확인, en: Rebuilding the cluster}
   errata:
     - id: auth-options-in-cluster
@@ -104,3 +117,40 @@
         ko: "`--enable`과 `--start`는 `pcs cluster setup`의 옵션입니다. 슬라이드에서는 그 명령이 빠지고 옵션만 남았습니다."
         en: "`--enable` and `--start` belong to `pcs cluster setup`. The slide has lost that command and kept its options."
       fix: here# pcs host auth -u hacluster -p centos node{1..4}.example.com && pcs cluster setup ha_cluster_lab node{1..4}.example.com --enable --start --wait
+
+- slide: {ko: pcs-lab 연습문제, en: The exercise pcs-lab}
+  errata:
+    - id: node2-left-out
+      printed: node4# pcs constraint location A prefers node1.example.com=100 node2.example.com=10
+      command: '^pcs (constraint location|node) .*node2\.example\.com'
+      output: "Node 'node2.example.com' does not appear to exist"
+      if: |
+        here# grep -q 'cluster_name: pcs-lab' /etc/corosync/corosync.conf && ! grep -q node2 /etc/corosync/corosync.conf
+        node2# systemctl is-active pcsd && ! test -e /etc/target/saveconfig.json
+      why:
+        ko: 연습문제의 pcs-lab 클러스터에는 node2가 없지만, 이후의 슬라이드는 다시 네 노드를 사용합니다. node2를 추가합니다.
+        en: The exercise's cluster pcs-lab leaves node2 out, but later slides use all four nodes again. Add node2.
+      fix: here# pcs host auth -u hacluster -p centos node2.example.com && pcs cluster node add node2.example.com --enable --start --wait
+    - id: node2-without-disks
+      printed: node2# parted --script /dev/sdc "mklabel msdos"
+      command: '^(?<line>parted --script /dev/sd[b-d] .*)$'
+      output: Could not stat device
+      if: |
+        here# test $(hostname -s) = node2 && ! iscsiadm -m session
+        node4# targetcli ls | grep -F file-block.raw && targetcli ls iscsi/iqn.2023-02.com.example:blocks
+      why:
+        ko: 연습문제는 node1, node3, node4에만 디스크를 연결하지만, 이후의 슬라이드는 node2에서도 디스크를 사용합니다. node2를 타깃에 연결합니다.
+        en: The exercise connects only node1, node3 and node4 to the disks, but later slides use them on node2 too. Connect node2 to the target.
+      fix: |
+        node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls/ create iqn.2023-02.com.example:node2.init; targetcli saveconfig
+        here# dnf -y install iscsi-initiator-utils && echo InitiatorName=iqn.2023-02.com.example:node2.init > /etc/iscsi/initiatorname.iscsi && systemctl restart iscsid
+        here# iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login && udevadm settle && {{line}}
+    - id: target-on-node2
+      printed: node4# targetcli backstores/fileio create sde /var/lib/iscsi_disks/sde_disk.img 2G
+      command: '^(?<line>targetcli .*(create sde |/fileio/sde).*)$'
+      output: 'targetcli: command not found'
+      if: node2# targetcli ls | grep -F file-block.raw
+      why:
+        ko: 연습문제는 타깃을 둘 머신을 정하지 않지만, 이후의 슬라이드는 node4에 있다고 가정합니다. 지금 타깃은 node2에 있으므로 그 노드에서 입력합니다.
+        en: The exercise names no machine for the target, and later slides assume node4. Yours is on node2, so type the line there.
+      fix: node2# {{line}}

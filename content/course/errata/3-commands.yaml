@@ -21,6 +21,21 @@
         en: lvm_ha_mount is created later, in the chapter on LVM, and the node is named node1.example.com. Until then, a placeholder of that name will do.
       fix: here# pcs resource create lvm_ha_mount ocf:pacemaker:Dummy && pcs constraint location lvm_ha_mount prefers node1.example.com=100
 
+- slide: {ko: INFINITY/SCORE 랩, en: The lab on scores}
+  errata:
+    - id: scores-without-fencing
+      printed: node4# pcs resource create A ocf:pacemaker:Dummy meta priority=5
+      late: true
+      command: '^pcs (status|resource|resource status|status resources)( --full)?$'
+      output: 'A\s+\(ocf:\w+:Dummy\):\s+Stopped'
+      if: |
+        here# pcs status | grep 'No stonith devices and stonith-enabled is not false'
+        here# ! cibadmin -Q --xpath "//primitive[@type!='Dummy']"
+      why:
+        ko: 앞의 슬라이드에서 펜스 장치를 삭제했으므로 클러스터가 리소스를 시작하지 않습니다. Dummy에는 보호할 데이터가 없으므로 이 랩에서는 펜싱을 꺼도 됩니다.
+        en: The earlier slides deleted the fence device, so the cluster starts no resource. A Dummy has no data to protect, so you may switch fencing off for this lab.
+      fix: here# pcs property set stonith-enabled=false
+
 - slide: DR COMMAND
   errata:
     - id: dr-password

@@ -7,6 +7,19 @@ export interface Situation {
 const failover = (node: string, looks: number) =>
   `node4# pcs node standby ${node}.example.com; sleep 60\n${'node4# pcs status\n'.repeat(looks + 1)}`;
 
+const targetOn = (node: string, backstore = 'file') => `${node}# dnf -y install targetcli; mkdir -p /var/lib/iscsi_disks
+${node}# firewall-cmd --add-service=iscsi-target; targetcli iscsi/ create iqn.2023-02.com.example:blocks
+${node}# targetcli backstores/fileio create ${backstore} /var/lib/iscsi_disks/file-block.raw 2G
+${node}# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/${backstore}`;
+
+const NODE1_ADMITTED =
+  'node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/acls create iqn.2023-02.com.example:node1';
+
+const NODE1_CONNECTED = `${targetOn('node4', 'sdb')}
+${NODE1_ADMITTED}
+node1# dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.example:node1 > /etc/iscsi/initiatorname.iscsi
+node1# iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login`;
+
 /** What a reader meets who starts from a checkpoint, skips a slide or tries a failover. */
 export const DETOURS: readonly (Situation & { raises: readonly string[]; endsWithout?: RegExp })[] = [
   {
@@ -36,6 +49,37 @@ node4# pcs status corosync`,
     script:
       'node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com node4.example.com --enable --start',
     raises: ['auth-options'],
+  },
+  {
+    start: 'ready',
+    script: `host# virsh snapshot-create-as node4 before
+${NODE1_CONNECTED}
+host# virsh snapshot-revert node4 before --running
+${targetOn('node4')}
+${NODE1_ADMITTED}; sleep 30
+node1# iscsiadm -m node --login`,
+    raises: ['session-from-before'],
+  },
+  {
+    start: 'ready',
+    script: `node4# pcs host auth -u hacluster -p centos node{1,3,4}.example.com
+node4# pcs cluster setup pcs-lab node{1,3,4}.example.com --start --wait
+node4# pcs resource create A ocf:pacemaker:Dummy meta priority=5
+node4# pcs constraint location A prefers node1.example.com=100 node2.example.com=10
+node4# pcs status
+node4# pcs status`,
+    raises: ['node2-left-out', 'scores-without-fencing'],
+    endsWithout: /Stopped/,
+  },
+  {
+    start: 'ready',
+    script: `${targetOn('node4')}\nnode2# parted --script /dev/sdb "mklabel msdos"`,
+    raises: ['node2-without-disks'],
+  },
+  {
+    start: 'ready',
+    script: `${targetOn('node2')}\nnode4# targetcli backstores/fileio create sde /var/lib/iscsi_disks/sde_disk.img 2G`,
+    raises: ['target-on-node2'],
   },
   {
     start: 'dr',
@@ -73,6 +117,7 @@ node4# vgcreate --shared --locktype dlm --vg_gfs2 /dev/sde1`,
 
 /** The slides' commands, failing for reasons that are not the slides' fault. */
 export const OTHER_CAUSES: readonly (Situation & { cause: string })[] = [
+  { cause: 'a repeated iSCSI login', start: 'ready', script: `${NODE1_CONNECTED}\nnode1# iscsiadm -m node --login` },
   {
     cause: 'a package that is misspelled too',
     start: 'ipmi',
