@@ -153,6 +153,17 @@ steps:
     exercise:
       lab: iscsi
       machines: *from-node4
+      hints:
+        - goal: disks
+          each: [node1, node2, node3]
+          when: size(machines.node4.initiator.disks) >= 3 && machines.$node.initiator.disks.exists(d, !(d in machines.node4.initiator.disks))
+          nudge:
+            ko: $node 노드와 node4에서 lsblk --scsi -o NAME,MODEL,WWN의 출력을 비교합니다.
+            en: Compare lsblk --scsi -o NAME,MODEL,WWN on $node and on node4.
+          diagnosis:
+            ko: $node에 예전 타깃의 세션이 남아 있어 예전 디스크가 그대로 보입니다. 로그아웃한 뒤 다시 로그인합니다.
+            en: $node has kept its session from the earlier target, and still lists the old disks. Log out, and log in again.
+          command: {machine: $node, type: iscsiadm -m node --logout; iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login}
 
   - id: fencing
     title: {ko: 펜싱과 pcs-lab, en: Fencing and pcs-lab}
