@@ -62,23 +62,29 @@ function losses({ topology, observation }: Baseline, world: World): Weakness[] {
 }
 
 /**
- * A copy in which the lab's faults are cleared and the nodes have booted. Storage servers stay on: the order in which they and
- * their clients boot isn't the student's doing.
+ * A copy in which the lab's faults are cleared and the nodes have booted. Storage servers stay on, or boot first if they are nodes
+ * too: the order in which they and their clients boot isn't the student's doing. A node that stayed on would rightly fence the others.
  */
 export const coldStart = weakMemoize(async (baseline: Baseline): Promise<{ world: World; lost: Weakness[] }> => {
   const { world, topology } = baseline;
   const nodes = clustersOf(world).flatMap((cluster) => cluster.nodes.map(({ machine }) => machine));
-  const machines = [...new Set(nodes)].filter(({ name }) => !storageServers(topology).includes(name));
+  const machines = [...new Set(nodes)];
   if (machines.length === 0) return { world, lost: [] };
   const sandbox = forkOf(world);
   sandbox.runtime.transact((draft) => {
     injectFault(draft, { kind: 'heal' });
     for (const machine of Object.values(draft.machines)) if (machine.power === 'running') syncAll(draft, machine);
-    for (const action of ['off', 'on'] as const)
-      for (const { name } of machines) injectFault(draft, { kind: 'power', machine: name, action });
+    for (const { name } of machines) injectFault(draft, { kind: 'power', machine: name, action: 'off' });
   });
   const powerOf = (name: string) => entryOf(sandbox.world.machines, name)?.power;
-  await sandbox.runtime.run(world.now + RECOVERY_MS, () => machines.every(({ name }) => powerOf(name) === 'running'));
+  const names = machines.map(({ name }) => name);
+  const servers = storageServers(topology).filter((name) => names.includes(name));
+  for (const group of [servers, names.filter((name) => !servers.includes(name))].filter(({ length }) => length > 0)) {
+    sandbox.runtime.transact((draft) => {
+      for (const machine of group) injectFault(draft, { kind: 'power', machine, action: 'on' });
+    });
+    await sandbox.runtime.run(world.now + RECOVERY_MS, () => group.every((name) => powerOf(name) === 'running'));
+  }
   // Starting the cluster by hand is a weakness of its own, which a lab may tolerate.
   for (const machine of machines)
     if (!unitFacts(machine, 'pacemaker').enabled && powerOf(machine.name) === 'running')
