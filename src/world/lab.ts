@@ -40,6 +40,8 @@ export interface LabProgress<World> {
   handedIn?: World;
   /** The world in which a step began on the student's own machines. Only a replay of all earlier steps could build it again. */
   begun?: World;
+  /** In a step: the ids of the resources that earlier steps had built when it began. */
+  inherited?: string[];
   /** Only in exported files: the files of a lab that isn't built in. */
   files?: Readonly<Record<string, string>>;
 }

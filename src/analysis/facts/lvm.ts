@@ -1,12 +1,14 @@
 import { readFileIfThere } from '../../machine/files';
 import { mayStorageDiffer } from '../../storage/changes';
-import { devicePath } from '../../storage/devices';
-import { readContent } from '../../storage/io';
+import { devicePath, disksBelow } from '../../storage/devices';
+import { contentAt, readContent } from '../../storage/io';
 import { Config, ConfigError, LOCAL_CONF, LVM_CONF } from '../../storage/lvm/config';
 import { devicesFilePath } from '../../storage/lvm/devices-file';
 import { deviceOf, extentsPlace } from '../../storage/lvm/mapper';
 import { freeExtents, type Group, type Host, sizeOf } from '../../storage/lvm/metadata';
-import { scan } from '../../storage/lvm/scan';
+import { type Scanned, scan } from '../../storage/lvm/scan';
+import type { Machine } from '../../world/machine';
+import type { BlockDevice } from '../../world/storage';
 import type { World } from '../../world/world';
 
 /** LVM as one machine sees it. */
@@ -15,6 +17,8 @@ interface LvmFacts {
   readonly systemId: string;
   /** Volume groups by name, including foreign ones. Empty if lvm.conf can't be parsed. */
   readonly vgs: Readonly<Record<string, GroupFacts>>;
+  /** Paths of the iSCSI disks and their partitions that hold no data, sorted. */
+  readonly unused: readonly string[];
 }
 
 interface GroupFacts {
@@ -24,6 +28,8 @@ interface GroupFacts {
   readonly free: number;
   /** Device paths. */
   readonly pvs: readonly string[];
+  /** The LUN numbers of the iSCSI disks that it is on. */
+  readonly luns: readonly number[];
   readonly lvs: Readonly<Record<string, VolumeFacts>>;
 }
 
@@ -40,6 +46,18 @@ interface VolumeFacts {
   readonly filesystemMib: number;
   /** For GFS2: `lockproto`, `locktable`, `journals`. */
   readonly superblock: Readonly<Record<string, string | number>>;
+}
+
+function lunsBelow(machine: Machine, device: BlockDevice): number[] {
+  const names = disksBelow(machine, device).map(({ name }) => name);
+  const disks = machine.iscsi?.sessions.flatMap((session) => session.disks) ?? [];
+
+  return disks.filter((disk) => names.includes(disk.device)).map(({ lun }) => lun);
+}
+
+function isUnused(host: Host, { device, label }: Scanned): boolean {
+  if (device.type === 'lvm' || lunsBelow(host.machine, device).length === 0) return false;
+  return label ? !label.vg : !contentAt({ ...host, device });
 }
 
 function groupFacts(host: Host, group: Group): GroupFacts {
@@ -63,6 +81,7 @@ function groupFacts(host: Host, group: Group): GroupFacts {
     shared: vg.cluster !== '',
     free: freeExtents(vg),
     pvs: [...devices.values()].map(devicePath),
+    luns: [...devices.values()].flatMap((device) => lunsBelow(host.machine, device)),
     lvs: Object.fromEntries(lvs),
   };
 }
@@ -93,13 +112,15 @@ export function lvmFacts(host: Host): LvmFacts {
     const files = [LVM_CONF, LOCAL_CONF, path].map((each) => each && readFileIfThere(machine, each));
     let found = known.get(machine.name);
     if (found?.facts.systemId !== config.systemId || files.some((text, at) => text !== found?.files[at])) {
-      const groups = scan(host, config).groups.map((group) => [group.vg.name, groupFacts(host, group)]);
-      found = { files, facts: { systemId: config.systemId, vgs: Object.fromEntries(groups) } };
+      const { groups, devices } = scan(host, config);
+      const vgs = Object.fromEntries(groups.map((group) => [group.vg.name, groupFacts(host, group)]));
+      const unused = devices.filter((each) => isUnused(host, each)).map(({ path }) => path);
+      found = { files, facts: { systemId: config.systemId, vgs, unused } };
       known.set(machine.name, found);
     }
     return found.facts;
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    return { systemId: '', vgs: {} };
+    return { systemId: '', vgs: {}, unused: [] };
   }
 }

@@ -72,22 +72,37 @@ export function select(cib: Element, selector: string): Primitive[] {
   );
 }
 
+/** A group's members, and then whatever the student has added elsewhere and may have meant for it. */
+function meantFor(group: string, primitives: readonly Primitive[], { lab }: World): Primitive[] {
+  const members = primitives.filter(({ parents }) => parents.includes(group));
+  const added = primitives.filter((each) => !members.includes(each) && !lab?.inherited?.includes(each.id));
+
+  return [...members, ...added];
+}
+
 /**
  * The first cluster that has primitives for a selector, and those. A parameter written `name~value` is compared by meaning,
- * and `fences~node1` asks for a fence device of exactly that node.
+ * `fences~node1` asks for a fence device of exactly that node, and `for~web` leaves out what earlier steps built outside that group.
  */
 export function findResources(
   world: World,
   selector: string,
 ): { cluster: Cluster; primitives: Primitive[] } | undefined {
   const loose = /\s([^\s=~]+)~(\S*)/g;
+  const words = [...selector.matchAll(loose)].map(([, name = '', value = '']) => ({ name, value }));
+  const group = words.find(({ name }) => name === 'for');
   const fits = ({ class: standard, parameters }: Primitive) =>
-    [...selector.matchAll(loose)].every(([, name = '', value = '']) =>
-      name === 'fences' && standard === 'stonith'
-        ? fencedHosts(parameters) === fencedHosts({ pcmk_host_list: value })
-        : isSame(world, parameterIn(parameters, name) ?? '', value),
-    );
+    words
+      .filter((word) => word !== group)
+      .every(({ name, value }) =>
+        name === 'fences' && standard === 'stonith'
+          ? fencedHosts(parameters) === fencedHosts({ pcmk_host_list: value })
+          : isSame(world, parameterIn(parameters, name) ?? '', value),
+      );
   return clustersOf(world)
-    .map((cluster) => ({ cluster, primitives: select(cluster.cib, selector.replace(loose, '')).filter(fits) }))
+    .map((cluster) => {
+      const primitives = select(cluster.cib, selector.replace(loose, '')).filter(fits);
+      return { cluster, primitives: group ? meantFor(group.value, primitives, world) : primitives };
+    })
     .find(({ primitives }) => primitives.length > 0);
 }

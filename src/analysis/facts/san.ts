@@ -22,6 +22,8 @@ export interface TargetFacts {
     gib: number;
     /** It is mapped as a LUN. */
     exported: boolean;
+    /** The number of that LUN; -1 if there is none. */
+    lun: number;
     /** The registered persistent reservation keys. */
     keys: string[];
   }[];
@@ -61,6 +63,7 @@ export function targetFacts(machine: Machine): TargetFacts {
       file: baseName(path),
       gib: size / 2 ** 30,
       exported: groups.some(({ luns }) => luns.some(({ backstore }) => backstore === id)),
+      lun: groups.flatMap(({ luns }) => luns).find(({ backstore }) => backstore === id)?.index ?? -1,
       keys: reservations.registrations.map(({ key }) => key),
     })),
     acls: Object.fromEntries(acls.map(({ wwn, luns }) => [wwn, luns.length])),

@@ -1,3 +1,5 @@
+import { clustersOf } from '../../analysis/facts/clusters';
+import { primitivesIn } from '../../analysis/facts/primitives';
 import type { LabProgress } from '../../world/lab';
 import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
@@ -11,8 +13,11 @@ export const comparesWithSetup = ({ exam, locked, faults }: Lab): boolean =>
 export const comparesWithStart = ({ goals }: Lab): boolean =>
   goals.some(({ checks }) => checks.some(({ behaviour }) => behaviour?.unharmed));
 
+const resourceIdsIn = (world: World): string[] =>
+  clustersOf(world).flatMap(({ cib }) => primitivesIn(cib).map(({ id }) => id));
+
 /** What a world records of a lab that begins in it. */
-export function progressAtStart(lab: Lab, { sequence }: World, seed: number): LabProgress<World> {
+export function progressAtStart(lab: Lab, world: World, seed: number): LabProgress<World> {
   const { id, goals, values, locked } = lab;
   const invariants = invariantsOf(lab);
 
@@ -24,6 +29,7 @@ export function progressAtStart(lab: Lab, { sequence }: World, seed: number): La
     ...(values.size > 0 && { seed }),
     ...((comparesWithSetup(lab) || comparesWithStart(lab)) && { setupSeed: seed }),
     ...(locked.length > 0 && { locked: [...locked] }),
-    ...(locked.includes('causes') && { began: sequence }),
+    ...(locked.includes('causes') && { began: world.sequence }),
+    ...(lab.part && { inherited: resourceIdsIn(world) }),
   };
 }
