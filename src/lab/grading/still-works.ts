@@ -1,10 +1,12 @@
 /** The check `stillWorks` and its trial: clients still get what they got when the lab began. */
+import { lvmFacts } from '../../analysis/facts/lvm';
 import { findResources } from '../../analysis/facts/primitives';
 import { problemText } from '../../analysis/judge/messages';
 import { type Observation, observe, type ServiceState } from '../../analysis/judge/observe';
 import { ask } from '../../analysis/judge/request';
 import { addressesOf, directoriesOf, type Service } from '../../analysis/judge/services';
 import { checkBaselineOf } from '../../analysis/stress/baseline';
+import { entryOf } from '../../kernel/records';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Behaviour } from '../format/model';
@@ -33,6 +35,10 @@ const MESSAGES = {
     ko: `${directory} 디렉터리를 더 이상 마운트하지 않습니다.`,
     en: `It no longer mounts ${directory}.`,
   }),
+  lostVolume: (volume: string): Translated => ({
+    ko: `디스크에서 ${volume} 볼륨이 사라져 다시 시작할 수 없습니다.`,
+    en: `Its volume ${volume} is gone from the disk, so it can't start again.`,
+  }),
   allWork: (services: readonly string[]): Translated => ({
     ko: `시작할 때와 같이 동작합니다: ${services.join(', ')}`,
     en: `These work as they did when you began: ${services.join(', ')}.`,
@@ -54,6 +60,22 @@ function lostPart(earlier: Service, now: Service): Translated | null {
   return directory ? MESSAGES.lostDirectory(directory) : null;
 }
 
+/** The service's logical volumes that its node finds on the disks, as `vg/lv`. */
+function volumesOf({ service, holders }: ServiceState, world: World): string[] {
+  const [machine] = holders.flatMap((name) => entryOf(world.machines, name) ?? []);
+  const groups = service.primitives.flatMap(({ parameters }) => parameters.vgname ?? []);
+  if (!machine || groups.length === 0) return [];
+
+  const { vgs } = lvmFacts({ world, machine });
+  return groups.flatMap((vg) => Object.keys(entryOf(vgs, vg)?.lvs ?? {}).map((lv) => `${vg}/${lv}`));
+}
+
+/** An active volume goes on working after its disk was given to another service, until it has to move. */
+function lostVolume(earlier: readonly string[], now: readonly string[]): Translated | null {
+  const volume = earlier.find((each) => !now.includes(each));
+  return volume ? MESSAGES.lostVolume(volume) : null;
+}
+
 /** The judge takes a changed page or a removed server for the administrator's wish. Here the first answers count. */
 function lostAnswer({ id }: Service, then: Observation, { world, services }: Observation): Translated | null {
   const answers = then.addresses.flatMap((each) => each.answers).filter(({ service }) => service === id);
@@ -65,11 +87,17 @@ function lostAnswer({ id }: Service, then: Observation, { world, services }: Obs
   return problem ? problemText(problem) : null;
 }
 
-function complaintAbout({ service }: ServiceState, then: Observation, now: Observation): Translated | null {
+function complaintAbout(earlier: ServiceState, then: Observation, now: Observation): Translated | null {
+  const { service } = earlier;
   const state = now.services.find((each) => each.service.id === service.id);
   if (!state) return MESSAGES.gone;
 
-  return lostPart(service, state.service) ?? complaintOf(state) ?? lostAnswer(service, then, now);
+  return (
+    lostPart(service, state.service) ??
+    complaintOf(state) ??
+    lostVolume(volumesOf(earlier, then.world), volumesOf(state, now.world)) ??
+    lostAnswer(service, then, now)
+  );
 }
 
 async function earlierServices({ lab, except = [] }: StillWorks, world: World): Promise<EarlierService[]> {
