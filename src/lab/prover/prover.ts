@@ -129,7 +129,9 @@ class Prover {
     const verdicts = await grade(lab, settled);
     const met = verdicts.flatMap(({ goal, verdict, reason }, at) => {
       const isGuard = lab.goals[at]?.guard;
-      if ((verdict === 'met') === isGuard) return [];
+      // A step's slides may have met a goal that earns nothing.
+      const isUnscored = lab.part && !isGuard && lab.goals[at]?.weight === 0;
+      if (isUnscored || (verdict === 'met') === isGuard) return [];
       return {
         ...lab.source.place(['goals', at, 'checks']),
         ...(isGuard ? PROOFS.guardUnmet(goal, reason) : PROOFS.metAtStart(goal)),

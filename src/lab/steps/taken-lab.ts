@@ -74,12 +74,22 @@ function mistakesIn(exercise: ExerciseFile, file: LabFile, files: LabFiles, comp
   ];
 }
 
+/** A replacement may have broken it. Its mistakes are reported at `path`, since the step has a `lab.yaml` too. */
+function labFileOf(files: LabFiles, path: string): LabFile {
+  try {
+    const source = new Source(files['lab.yaml'] ?? '');
+    return inTodaysForm(shaped(inBothLanguages(source), source));
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    throw new LabError(error.problems.map((problem) => ({ ...problem, file: path })));
+  }
+}
+
 /** The slides have shown the commands, so the exercise gets the text that has none, if there is one. Throws LabError. */
 export function takeLab(exercise: ExerciseFile, original: LabFiles, complain: Complain): TakenLab {
   const { replace = {}, without = [], unscored = [] } = exercise;
   const files = withoutRequirements(withReplacements(original, replace), without);
-  const source = new Source(files['lab.yaml'] ?? '');
-  const file = inTodaysForm(shaped(inBothLanguages(source), source));
+  const file = labFileOf(files, `../${exercise.lab}/lab.yaml`);
 
   const problems = mistakesIn(exercise, file, original, complain);
   if (problems.length > 0) throw new LabError(problems);

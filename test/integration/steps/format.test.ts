@@ -62,6 +62,12 @@ test.each([
   expect(obstacles.map(({ kind }) => kind)).toEqual(kinds);
 });
 
+test('an unscored goal may be met at the checkpoint', async () => {
+  const { problems } = await check({ 'day/lab.yaml': DAY_YAML.replace('without: [tidy]', 'unscored: [tidy]') });
+
+  expect(problems).toEqual([]);
+});
+
 test('every part is proved from its checkpoint', async () => {
   const { proof, problems } = await check({});
 
@@ -81,6 +87,7 @@ test('an exercise that its slides have already done is not proved', async () => 
 test.each([
   ['lab: spare-address', 'lab: spare-adress', /^lab\.yaml:19: there is no lab spare-adress/],
   ['192.168.90.200:', '192.168.90.222:', /^lab\.yaml:20: .*spare-address has no 192\.168\.90\.222/],
+  ['192.168.90.200: 192.168.90.201', "'settling:': 'settle:'", /^\.\.\/spare-address\/lab\.yaml:7: /],
   ['[tidy]', '[tdy]', /^lab\.yaml:21: .*spare-address has no tdy/],
   ['without: [tidy]', 'unscored: [tdy]', /^lab\.yaml:21: .*spare-address has no tdy/],
   ['id: address', 'id: notes', /^lab\.yaml:14: /],
