@@ -47,12 +47,11 @@ goals:
       en: web_group runs on node1, apart from ha_httpd, and http://192.168.90.254/ answers "Hello ApACHE".
     settling: '!idle'
     checks:
-      - each: *nodes
-        holds: has(lvm('$node').vgs.vg_web)
+      - each: [node1, node2, node3, node4]
+        holds: has(lvm('$node').vgs.vg_web) || '$node' == 'node4' && !machines.node4.cluster.configured
         otherwise: {ko: $node에서 vg_web이 보이지 않습니다., en: $node does not see vg_web.}
-      - holds: >-
-          lvm('node1').vgs.vg_web.pvs.all(pv, pv.startsWith('/dev/sdd'))
-        otherwise: {ko: vg_web이 /dev/sdd가 아닌 디스크를 사용합니다., en: vg_web uses a disk other than /dev/sdd.}
+      - holds: size(lvm('node1').vgs.vg_web.luns) == size(lvm('node1').vgs.vg_web.pvs)
+        otherwise: {ko: vg_web이 공유되지 않은 디스크를 사용합니다., en: vg_web uses a disk that is not shared.}
       - holds: lvm('node1').vgs.vg_web.lvs.exists(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem == 'xfs')
         otherwise: {ko: vg_web에 XFS 볼륨이 없습니다., en: vg_web has no XFS volume.}
       - running: &lvm LVM-activate vgname=vg_web
@@ -153,9 +152,9 @@ hints:
 
   - goal: service
     when: >-
-      has(lvm('node1').vgs.vg_web) && !lvm('node1').vgs.vg_web.pvs.all(pv, pv.startsWith('/dev/sdd'))
+      has(lvm('node1').vgs.vg_web) && size(lvm('node1').vgs.vg_web.luns) < size(lvm('node1').vgs.vg_web.pvs)
     nudge: {ko: node1에서 pvs를 실행합니다., en: Run pvs on node1.}
-    diagnosis: {ko: vg_web이 다른 디스크에 있습니다. 그룹과 함께 삭제하고 /dev/sdd에 다시 만듭니다., en: 'vg_web is on another disk. Delete it and its resource group, then create it on /dev/sdd.'}
+    diagnosis: {ko: vg_web이 로컬 디스크에 있습니다. 그룹과 함께 삭제하고 공유 디스크에 다시 만듭니다., en: 'vg_web is on a local disk. Delete it and its resource group, then create it on a shared one.'}
     command:
       machine: node1
       type: >-
@@ -163,7 +162,7 @@ hints:
   - goal: service
     when: >-
       'vg_web' in lvm('node1').vgs && [lvm('node1').vgs['vg_web'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
-      && size(resources('Filesystem')) == 0
+      && size(resources('Filesystem for~web_group')) == 0
     nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
     diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
     command:
@@ -175,21 +174,23 @@ hints:
   - goal: service
     when: >-
       'vg_web' in lvm('node1').vgs && [lvm('node1').vgs['vg_web'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
-      && size(resources('Filesystem')) > 0 && runs('LVM-activate') != ''
+      && size(resources('Filesystem for~web_group')) > 0 && runs('LVM-activate for~web_group') != ''
     nudge: *type-look
     diagnosis: *type-why
     command:
-      machine: runs(LVM-activate)
+      machine: runs(LVM-activate for~web_group)
       type: >-
-        pcs resource disable resource(Filesystem) --wait=120 &&
+        pcs resource disable resource(Filesystem for~web_group) --wait=120 &&
         lv=$(ls /dev/vg_web/*) && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
-        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
+        pcs resource update resource(Filesystem for~web_group) fstype=xfs; pcs resource enable resource(Filesystem for~web_group) --wait=120
   - goal: service
     when: "!has(lvm('node1').vgs.vg_web)"
     nudge: &vgs {ko: node1에서 vgs와 lsblk -f를 실행합니다., en: Run vgs and lsblk -f on node1.}
     diagnosis: {ko: 볼륨 그룹 vg_web이 없습니다., en: The volume group vg_web does not exist.}
-    command: {machine: node1, type: vgcreate --setautoactivation n vg_web /dev/sdd}
+    command:
+      machine: node1
+      type: vgcreate --setautoactivation n vg_web fact(lvm('node1').unused[size(lvm('node1').unused) - 1])
   - goal: service
     when: has(lvm('node1').vgs.vg_web) && size(lvm('node1').vgs.vg_web.lvs) == 0
     nudge: *vgs
@@ -201,15 +202,15 @@ hints:
     diagnosis: {ko: lv_web에 파일 시스템이 없습니다., en: lv_web has no file system.}
     command: {machine: node1, type: vgchange -ay vg_web; mkfs.xfs /dev/vg_web/lv_web}
   - goal: service
-    each: [node2, node3]
-    when: "!has(lvm('$node').vgs.vg_web)"
+    each: [node2, node3, node4]
+    when: machines.$node.cluster.configured && !has(lvm('$node').vgs.vg_web)
     nudge: {ko: $node에서 lsblk와 vgs --foreign을 실행합니다., en: Run lsblk and vgs --foreign on $node.}
     diagnosis:
       ko: $node에서 파티션 테이블을 다시 읽고, LVM의 devices 파일에 디스크를 추가합니다.
       en: Have $node reread the partition table, and add the disk to its LVM devices file.
     command: {machine: $node, type: partprobe; vgimportdevices --foreign vg_web}
   - goal: service
-    when: size(resources('LVM-activate')) == 0
+    when: size(resources('LVM-activate for~web_group')) == 0
     nudge: &status {ko: pcs status를 확인합니다., en: Check pcs status.}
     diagnosis: {ko: 볼륨 그룹을 활성화하는 리소스가 없습니다., en: No resource activates the volume group.}
     command: {machine: node1, type: pcs resource create web_lvm ocf:heartbeat:LVM-activate vgname=vg_web vg_access_mode=system_id --group web_group}
@@ -221,12 +222,12 @@ hints:
     command: {machine: node1, type: pcs constraint colocation add web_group with ha_httpd score=-INFINITY}
   - goal: service
     when: >-
-      runs('LVM-activate') != 'node1' && !cib('node1', "//rsc_location[@node='node1.example.com' and not(starts-with(@score, '-'))]")
+      runs('LVM-activate for~web_group') != 'node1' && preference('node1', 'web_group') <= 0
     nudge: *constraints
     diagnosis: {ko: web_group이 node1을 선호하도록 하는 제약 조건이 없습니다., en: No constraint makes web_group prefer node1.}
     command: {machine: node1, type: pcs constraint location web_group prefers node1.example.com=100}
   - goal: service
-    when: size(resources('Filesystem')) == 0
+    when: size(resources('Filesystem for~web_group')) == 0
     nudge: *status
     diagnosis: {ko: 볼륨을 마운트하는 리소스가 없습니다., en: No resource mounts the volume.}
     command:
@@ -252,7 +253,7 @@ hints:
       en: 'A group starts its members in order. Put them in web_group as volume, file system, virtual IP, server.'
     command:
       machine: node1
-      type: pcs resource group add web_group resource(LVM-activate); pcs resource group add web_group resource(Filesystem) resource(ocf ip=192.168.90.254) web_srv --after resource(LVM-activate)
+      type: pcs resource group add web_group resource(LVM-activate for~web_group); pcs resource group add web_group resource(Filesystem for~web_group) resource(ocf ip=192.168.90.254) web_srv --after resource(LVM-activate for~web_group)
   - goal: service
     when: size(resources('web_srv')) > 0 && resources('web_srv').exists(r, r.parameters.exists(p, p == 'statusurl' && !r.parameters[p].matches('^https?://(127.0.0.1|localhost)(:80)?/server-status')))
     nudge: {ko: pcs resource config web_group을 확인합니다., en: Check pcs resource config web_group.}
@@ -266,22 +267,22 @@ hints:
       en: A recorded failure keeps a resource off its node until you clean it up, even after the cause is fixed.
     command: {machine: node1, type: pcs resource cleanup}
   - goal: service
-    when: runs('Filesystem directory=/var/www/html') != '' && !file(runs('Filesystem'), '/var/www/html/index.html').contains('Hello ApACHE')
+    when: runs('Filesystem directory=/var/www/html') != '' && !file(runs('Filesystem for~web_group'), '/var/www/html/index.html').contains('Hello ApACHE')
     nudge: {ko: web_group이 실행되는 노드에서 /var/www/html/index.html을 확인합니다., en: Read /var/www/html/index.html on the node that runs web_group.}
     diagnosis:
       ko: 공유 볼륨의 index.html에 "Hello ApACHE"가 없습니다. 마운트하기 전에 그 디렉터리에 쓴 파일은 가려집니다.
       en: index.html on the shared volume does not say "Hello ApACHE". A mount hides files that were written to the directory before it.
-    command: {machine: runs(Filesystem), type: echo "Hello ApACHE" > /var/www/html/index.html}
+    command: {machine: runs(Filesystem for~web_group), type: echo "Hello ApACHE" > /var/www/html/index.html}
 
 exam:
   - id: apart
     title: {ko: node2만 남기고 다른 노드를 대기 상태로 바꿉니다., en: Every node but node2 is put in standby.}
     weight: 1
     do:
-      - run: {machine: node2, command: pcs node standby node1.example.com node3.example.com}
+      - run: {machine: node2, command: "pcs node standby $(crm_node -l | awk '$2 !~ /^node2/ {print $2}')"}
     expect:
       - within: 60
-        holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.machines == ['node2'])) == 1
+        holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.parents.exists(g, g in ['web_group', 'ha_httpd']) && r.machines == ['node2'])) == 1
         text: {ko: 두 그룹 가운데 하나만 node2에서 실행됩니다., en: Exactly one of the two groups runs on node2.}
 
 promises:

@@ -17,8 +17,8 @@ tolerated:
 goals:
   - id: identity
     text:
-      ko: "세 노드 모두 호스트 이름을 LVM 시스템 ID로 씁니다."
-      en: "All three nodes have their host name as LVM's system ID."
+      ko: "모든 노드가 호스트 이름을 LVM 시스템 ID로 씁니다."
+      en: "Every node has its host name as LVM's system ID."
     checks:
       - each: [node1, node2, node3]
         holds: lvm('$node').systemId == machines.$node.hostname
@@ -28,14 +28,14 @@ goals:
 
   - id: volume
     text:
-      ko: "/dev/sdc의 ha_lvm_vg_sdc에 소유자가 있고, ha_lvm_lv_sdc가 모든 공간을 씁니다."
-      en: "ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc uses all its space."
+      ko: "공유 디스크의 ha_lvm_vg_sdc에 소유자가 있고, ha_lvm_lv_sdc가 모든 공간을 씁니다."
+      en: "ha_lvm_vg_sdc on a shared disk has an owner, and ha_lvm_lv_sdc uses all its space."
     checks:
       - holds: >-
-          has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.all(pv, pv.startsWith('/dev/sdc'))
+          has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').vgs.ha_lvm_vg_sdc.luns) == size(lvm('node3').vgs.ha_lvm_vg_sdc.pvs)
         otherwise:
-          ko: "node3의 /dev/sdc에 ha_lvm_vg_sdc가 없습니다."
-          en: "node3 does not see ha_lvm_vg_sdc on /dev/sdc."
+          ko: "node3의 iSCSI 디스크에 ha_lvm_vg_sdc가 없습니다."
+          en: "node3 does not see ha_lvm_vg_sdc on an iSCSI disk."
       - holds: >-
           lvm('node3').vgs.ha_lvm_vg_sdc.systemId != ''
         otherwise:
@@ -54,11 +54,11 @@ goals:
 
   - id: seen
     text:
-      ko: "node1과 node2에서도 VG가 보입니다."
-      en: "node1 and node2 see the VG too."
+      ko: "다른 노드에서도 VG가 보입니다."
+      en: "The other nodes see the VG too."
     checks:
-      - each: [node1, node2]
-        holds: has(lvm('$node').vgs.ha_lvm_vg_sdc)
+      - each: &others [node1, node2, node4]
+        holds: has(lvm('$node').vgs.ha_lvm_vg_sdc) || '$node' == 'node4' && !machines.node4.cluster.configured
         otherwise:
           ko: "$node에서 VG가 보이지 않아 넘겨받을 수 없습니다."
           en: "$node does not see the VG, so it could not take it over."
@@ -83,7 +83,9 @@ goals:
           ko: "그룹이 node3을 선호하지 않습니다."
           en: "The group doesn't prefer node3."
       - running: {resource: *fs, on: node3}
-      - probe: {machine: node3, run: df -m /ha_sdc, shows: 'ha_lvm_lv_sdc +(19|20)\d\d '}
+      - holds: >-
+          file('node3', '/proc/mounts').matches(r'[-/]ha_lvm_lv_sdc /ha_sdc ')
+          && [lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc].all(lv, lv.filesystemMib > lv.mib * 0.95)
         otherwise:
           ko: "/ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다."
           en: "The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc."
@@ -118,23 +120,19 @@ hints:
         sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
 
   - goal: volume
-    when: >-
-      ['node1', 'node2', 'node3'].all(n, !file(n, '/proc/partitions').contains('sdc1')
-      && !has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.all(vg, !('/dev/sdc' in lvm(n).vgs[vg].pvs)))
-    nudge: {ko: node3에서 lsblk를 봅니다., en: Look at lsblk on node3.}
-    diagnosis: {ko: /dev/sdc에 파티션이 없습니다., en: /dev/sdc has no partition.}
-    command: {machine: node3, type: parted --script /dev/sdc mklabel gpt mkpart primary 0% 100% set 1 lvm on}
-  - goal: volume
     when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc)"
     nudge: &vgs {ko: node3에서 vgs -o+systemid와 lvs를 봅니다., en: Look at vgs -o+systemid and lvs on node3.}
     diagnosis: {ko: 볼륨 그룹이 아직 없습니다., en: There is no such volume group yet.}
-    command: {machine: node3, type: vgcreate --setautoactivation n ha_lvm_vg_sdc /dev/sdc1}
+    command:
+      machine: node3
+      type: >-
+        vgcreate --setautoactivation n ha_lvm_vg_sdc fact((lvm('node3').unused.filter(d, d.startsWith('/dev/sdc')) + lvm('node3').unused)[0])
   - goal: volume
-    when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.exists(pv, !pv.startsWith('/dev/sdc'))
+    when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').vgs.ha_lvm_vg_sdc.luns) < size(lvm('node3').vgs.ha_lvm_vg_sdc.pvs)
     nudge: {ko: node3에서 pvs를 봅니다., en: Look at pvs on node3.}
     diagnosis:
-      ko: "VG를 다른 디스크에 만들었습니다. 지우고 /dev/sdc에 다시 만듭니다."
-      en: "The VG was made on another disk. Remove it, and make it again on /dev/sdc."
+      ko: "VG를 로컬 디스크에 만들었습니다. 지우고 공유 디스크에 다시 만듭니다."
+      en: "The VG was made on a local disk. Remove it, and make it again on a shared one."
     command: {machine: node3, type: vgremove -y ha_lvm_vg_sdc}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.systemId == '' && lvm('node3').systemId != ''
@@ -157,18 +155,18 @@ hints:
     command: {machine: node3, type: lvextend -l +100%FREE ha_lvm_vg_sdc/ha_lvm_lv_sdc}
 
   - goal: seen
-    each: [node1, node2]
-    when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && !has(lvm('$node').vgs.ha_lvm_vg_sdc)
+    each: *others
+    when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && !has(lvm('$node').vgs.ha_lvm_vg_sdc) && machines.$node.cluster.configured
     nudge: {ko: $node에서 lsblk와 vgs --foreign을 봅니다., en: Look at lsblk and vgs --foreign on $node.}
     diagnosis:
       ko: "커널은 예전 파티션 테이블을 기억합니다. devices 파일이 있으면 LVM은 거기에 적힌 장치만 봅니다."
       en: "Its kernel remembers the old partition table. And where there is a devices file, LVM looks only at what that lists."
-    command: {machine: $node, type: partprobe /dev/sdc; vgimportdevices --foreign ha_lvm_vg_sdc}
+    command: {machine: $node, type: partprobe; vgimportdevices --foreign ha_lvm_vg_sdc}
 
   - goal: group
     when: >-
       'ha_lvm_vg_sdc' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_sdc'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
-      && size(resources('Filesystem')) == 0
+      && size(resources('Filesystem for~ha_sdc_group')) == 0
     nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
     diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
     command:
@@ -180,16 +178,16 @@ hints:
   - goal: group
     when: >-
       'ha_lvm_vg_sdc' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_sdc'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
-      && size(resources('Filesystem')) > 0 && runs('LVM-activate') != ''
+      && size(resources('Filesystem for~ha_sdc_group')) > 0 && runs('LVM-activate for~ha_sdc_group') != ''
     nudge: *type-look
     diagnosis: *type-why
     command:
-      machine: runs(LVM-activate)
+      machine: runs(LVM-activate for~ha_sdc_group)
       type: >-
-        pcs resource disable resource(Filesystem) --wait=120 &&
+        pcs resource disable resource(Filesystem for~ha_sdc_group) --wait=120 &&
         lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
-        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
+        pcs resource update resource(Filesystem for~ha_sdc_group) fstype=xfs; pcs resource enable resource(Filesystem for~ha_sdc_group) --wait=120
   - goal: group
     when: >-
       has(lvm('node3').vgs.ha_lvm_vg_sdc) && has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
@@ -201,7 +199,7 @@ hints:
     command:
       machine: node3
       type: >-
-        pcs resource delete ha_sdc_group; vgchange --systemid $(uname -n) --config 'local/extra_system_ids=["node1.example.com","node2.example.com"]' ha_lvm_vg_sdc
+        pcs resource delete ha_sdc_group; vgchange --systemid $(uname -n) --config 'local/extra_system_ids=["node1.example.com","node2.example.com","node4.example.com"]' ha_lvm_vg_sdc
   - goal: group
     when: >-
       has(lvm('node3').vgs.ha_lvm_vg_sdc) && has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
@@ -212,7 +210,7 @@ hints:
       en: "There is no file system. It can be made only where the volume is active."
     command: {machine: node3, type: vgchange -ay ha_lvm_vg_sdc; mkfs.xfs /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc}
   - goal: group
-    when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc) && size(resources('LVM-activate')) == 0
+    when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc) && size(resources('LVM-activate for~ha_sdc_group')) == 0
     nudge: *status
     diagnosis: {ko: VG를 넘겨받아 활성화하는 리소스가 없습니다., en: No resource takes the VG over and activates it.}
     command:
@@ -220,7 +218,7 @@ hints:
       type: >-
         pcs resource create ha_lvm_sdc ocf:heartbeat:LVM-activate vgname=ha_lvm_vg_sdc vg_access_mode=system_id --group ha_sdc_group
   - goal: group
-    when: size(resources('LVM-activate')) > 0 && size(resources('Filesystem')) == 0
+    when: size(resources('LVM-activate for~ha_sdc_group')) > 0 && size(resources('Filesystem for~ha_sdc_group')) == 0
     nudge: *status
     diagnosis: {ko: 수동으로 마운트한 것은 다른 노드로 넘어가지 않습니다., en: A manual mount does not fail over.}
     command:
@@ -229,7 +227,7 @@ hints:
         pcs resource create ha_fs_sdc ocf:heartbeat:Filesystem device=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc directory=/ha_sdc fstype=xfs --group ha_sdc_group
   - goal: group
     when: >-
-      size(resources('Filesystem')) > 0 && size(resources('LVM-activate')) > 0
+      size(resources('Filesystem for~ha_sdc_group')) > 0 && size(resources('LVM-activate for~ha_sdc_group')) > 0
       && !cib('node1', "//group[@id='ha_sdc_group']/primitive[@type='LVM-activate']/following-sibling::primitive[@type='Filesystem']")
     nudge: *status
     diagnosis:
@@ -237,9 +235,9 @@ hints:
       en: "A group starts in its order: in ha_sdc_group the volume must come before the mount."
     command:
       machine: node3
-      type: pcs resource group add ha_sdc_group resource(LVM-activate); pcs resource group add ha_sdc_group resource(Filesystem) --after resource(LVM-activate)
+      type: pcs resource group add ha_sdc_group resource(LVM-activate for~ha_sdc_group); pcs resource group add ha_sdc_group resource(Filesystem for~ha_sdc_group) --after resource(LVM-activate for~ha_sdc_group)
   - goal: group
-    when: size(resources('ha_sdc_group')) > 0 && !cib('node1', "//rsc_location[@node='node3.example.com']")
+    when: size(resources('ha_sdc_group')) > 0 && preference('node3', 'ha_sdc_group') <= 0
     nudge: {ko: pcs constraint를 봅니다., en: Look at pcs constraint.}
     diagnosis: {ko: 그룹이 node3을 선호하지 않습니다., en: The group doesn't prefer node3.}
     command: {machine: node3, type: pcs constraint location ha_sdc_group prefers node3.example.com=100}

@@ -17,13 +17,12 @@ tolerated:
 goals:
   - id: volume
     text:
-      ko: 재부팅해도 유지되는 새 LUN 전체를 ha_lvm_vg_vdo의 ha_lvm_lv_vdo가 사용하고, 세 노드 모두에서 보입니다.
-      en: ha_lvm_lv_vdo in ha_lvm_vg_vdo fills a new, permanent LUN, and all three nodes see it.
+      ko: 재부팅해도 유지되는 새 LUN 전체를 ha_lvm_vg_vdo의 ha_lvm_lv_vdo가 사용하고, 모든 노드에서 보입니다.
+      en: ha_lvm_lv_vdo in ha_lvm_vg_vdo fills a new, permanent LUN, and every node sees it.
     checks:
       - holds: size(machines.node4.target.backstores.filter(b, b.exported)) >= 4
         otherwise: {ko: node4에 새 LUN이 없습니다., en: node4 has no new LUN.}
-      - holds: >-
-          size(machines.node4.target.backstores.filter(b, b.exported && b.gib >= 2.0)) >= 4
+      - holds: machines.node4.target.backstores.exists(b, b.lun >= 3 && b.gib >= 2.0)
         otherwise:
           ko: 새 LUN이 2 GiB보다 작습니다.
           en: The new LUN is smaller than 2 GiB.
@@ -33,10 +32,12 @@ goals:
       - each: &nodes [node1, node2, node3]
         holds: size(machines.$node.initiator.disks) >= 4
         otherwise: {ko: $node에서 새 디스크가 보이지 않습니다., en: $node does not see the new disk.}
-      - each: [node3, node1, node2]
-        holds: has(lvm('$node').vgs.ha_lvm_vg_vdo)
+      - each: [node3, node1, node2, node4]
+        holds: has(lvm('$node').vgs.ha_lvm_vg_vdo) || '$node' == 'node4' && !machines.node4.cluster.configured
         otherwise: {ko: $node에서 ha_lvm_vg_vdo가 보이지 않습니다., en: $node does not see ha_lvm_vg_vdo.}
-      - holds: lvm('node3').vgs.ha_lvm_vg_vdo.pvs.all(pv, !pv.matches('^/dev/sd[b-d]'))
+      - holds: >-
+          [lvm('node3').vgs.ha_lvm_vg_vdo].all(vg, size(vg.luns) == size(vg.pvs)
+          && machines.node4.target.backstores.all(b, !(b.lun in vg.luns) || b.lun >= 3 && b.gib >= 2.0))
         otherwise: {ko: ha_lvm_vg_vdo가 새 디스크에 있지 않습니다., en: ha_lvm_vg_vdo is not on the new disk.}
       - holds: has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo)
         otherwise: {ko: ha_lvm_lv_vdo가 없습니다., en: ha_lvm_lv_vdo does not exist.}
@@ -60,22 +61,22 @@ goals:
       - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem == 'xfs'
         otherwise: {ko: 볼륨이 XFS로 포맷되어 있지 않습니다., en: The volume is not formatted with XFS.}
       - running: &lvm LVM-activate vgname=ha_lvm_vg_vdo
-      - running: Filesystem
+      - running: &fs Filesystem for~vdo_group
       - running: nfsserver
       - running: exportfs
       - running: &vip IPaddr2 ip=192.168.90.250
       - running: nfsnotify
       - holds: >-
-          ['LVM-activate', 'Filesystem', 'nfsserver', 'exportfs', 'IPaddr2', 'nfsnotify'].all(agent, resources(agent).all(r, 'vdo_group' in r.parents))
+          ['LVM-activate', 'Filesystem', 'nfsserver', 'exportfs', 'IPaddr2', 'nfsnotify'].all(agent, resources(agent + ' for~vdo_group').all(r, 'vdo_group' in r.parents))
         otherwise: {ko: 여섯 리소스가 모두 vdo_group에 있어야 합니다., en: All six resources must be in vdo_group.}
-      - startsBefore: [*lvm, Filesystem, nfsserver, exportfs, *vip, nfsnotify]
-      - holds: resources('exportfs').all(r, inside(r.parameters.directory, resource('Filesystem').parameters.directory))
+      - startsBefore: [*lvm, *fs, nfsserver, exportfs, *vip, nfsnotify]
+      - holds: resources('exportfs').all(r, inside(r.parameters.directory, resource('Filesystem for~vdo_group').parameters.directory))
         otherwise: {ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다., en: The exported directory is not on the shared volume.}
       - holds: >-
           size(resources('Filesystem directory=/nfs-vdo')) > 0 && size(resources('exportfs directory=/nfs-vdo/export')) > 0
         otherwise: {ko: 볼륨을 /nfs-vdo에 마운트하고 /nfs-vdo/export를 내보내야 합니다., en: 'The volume must be mounted on /nfs-vdo, and /nfs-vdo/export must be exported.'}
       - exports: {machine: runs(nfsserver), directory: /nfs-vdo/export, to: 192.168.90.0/24}
-      - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem').parameters.directory))
+      - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem for~vdo_group').parameters.directory))
         otherwise: {ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다., en: nfs_shared_infodir is not on the shared volume.}
       - holds: resources('nfsnotify').all(r, !has(r.parameters.source_host) || same(r.parameters.source_host, '192.168.90.250'))
         otherwise: {ko: 클라이언트에 보내는 알림의 source_host가 가상 IP가 아닙니다., en: The source_host of the notifications is not the virtual IP.}
@@ -129,7 +130,7 @@ hints:
       machine: node4
       type: targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/fact(machines.node4.target.backstores.filter(b, !b.exported)[0].name)
   - goal: volume
-    when: machines.node4.target.backstores.exists(b, b.gib < 2.0)
+    when: machines.node4.target.backstores.exists(b, b.lun >= 3 && b.gib < 2.0)
     nudge: *tree
     diagnosis:
       ko: 새 백스토어가 너무 작습니다. 기존 파일은 크기가 유지되므로 파일도 함께 지우고 다시 만듭니다. 그 안의 데이터는 사라집니다.
@@ -137,16 +138,16 @@ hints:
     command:
       machine: node4
       type: >-
-        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.gib < 2.0)[0].name);
-        rm -f fact(machines.node4.target.backstores.filter(b, b.gib < 2.0)[0].path)
+        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.lun >= 3 && b.gib < 2.0)[0].name);
+        rm -f fact(machines.node4.target.backstores.filter(b, b.lun >= 3 && b.gib < 2.0)[0].path)
   - goal: volume
     when: '!machines.node4.target.saved'
     nudge: {ko: node4를 재부팅해도 새 LUN이 남아 있겠습니까?, en: Would the new LUN survive a reboot of node4?}
     diagnosis: {ko: 한 줄로 실행한 targetcli 명령은 설정을 저장하지 않습니다., en: A one-line targetcli command does not save the configuration.}
     command: {machine: node4, type: targetcli saveconfig}
   - goal: volume
-    each: *nodes
-    when: size(machines.$node.initiator.disks) < 4
+    each: [node1, node2, node3, node4]
+    when: machines.$node.cluster.configured && size(machines.$node.initiator.disks) < size(machines.node4.target.backstores.filter(b, b.exported))
     nudge: {ko: $node에서 lsblk를 실행합니다., en: Run lsblk on $node.}
     diagnosis: {ko: 새 LUN은 세션을 다시 스캔한 노드에만 보입니다., en: A node sees a new LUN only after it rescans its session.}
     command: {machine: $node, type: iscsiadm -m session --rescan}
@@ -154,15 +155,17 @@ hints:
     when: "!has(lvm('node3').vgs.ha_lvm_vg_vdo)"
     nudge: &vgs {ko: node3에서 vgs와 lsblk -f를 실행합니다., en: Run vgs and lsblk -f on node3.}
     diagnosis: {ko: 볼륨 그룹 ha_lvm_vg_vdo가 없습니다., en: The volume group ha_lvm_vg_vdo does not exist.}
-    command: {machine: node3, type: vgcreate --setautoactivation n ha_lvm_vg_vdo /dev/sde}
+    command:
+      machine: node3
+      type: vgcreate --setautoactivation n ha_lvm_vg_vdo fact(lvm('node3').unused[size(lvm('node3').unused) - 1])
   - goal: volume
-    when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.pvs.exists(pv, pv.matches('^/dev/sd[b-d]'))
+    when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.luns.exists(lun, lun < 3)
     nudge: {ko: node3에서 pvs를 실행합니다., en: Run pvs on node3.}
     diagnosis: {ko: 볼륨 그룹을 기존 디스크에 만들었습니다. 지우고 새 디스크에 다시 만듭니다., en: 'The volume group is on an old disk. Remove it, and create it on the new one.'}
     command: {machine: node3, type: vgremove -y ha_lvm_vg_vdo}
   - goal: volume
-    each: [node1, node2]
-    when: "!has(lvm('$node').vgs.ha_lvm_vg_vdo)"
+    each: [node1, node2, node4]
+    when: machines.$node.cluster.configured && !has(lvm('$node').vgs.ha_lvm_vg_vdo)
     nudge: {ko: $node에서 lsblk와 vgs --foreign을 실행합니다., en: Run lsblk and vgs --foreign on $node.}
     diagnosis:
       ko: $node에서 파티션 테이블을 다시 읽고, LVM의 devices 파일에 디스크를 추가합니다.
@@ -182,7 +185,7 @@ hints:
   - goal: group
     when: >-
       'ha_lvm_vg_vdo' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_vdo'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
-      && size(resources('Filesystem')) == 0
+      && size(resources('Filesystem for~vdo_group')) == 0
     nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
     diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
     command:
@@ -194,16 +197,16 @@ hints:
   - goal: group
     when: >-
       'ha_lvm_vg_vdo' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_vdo'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
-      && size(resources('Filesystem')) > 0 && runs('LVM-activate') != ''
+      && size(resources('Filesystem for~vdo_group')) > 0 && runs('LVM-activate for~vdo_group') != ''
     nudge: *type-look
     diagnosis: *type-why
     command:
-      machine: runs(LVM-activate)
+      machine: runs(LVM-activate for~vdo_group)
       type: >-
-        pcs resource disable resource(Filesystem) --wait=120 &&
+        pcs resource disable resource(Filesystem for~vdo_group) --wait=120 &&
         lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
         mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
-        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
+        pcs resource update resource(Filesystem for~vdo_group) fstype=xfs; pcs resource enable resource(Filesystem for~vdo_group) --wait=120
   - goal: group
     each: *nodes
     when: "!('nfs-utils' in machines.$node.packages)"
@@ -230,12 +233,12 @@ hints:
     diagnosis: {ko: 볼륨에 파일 시스템이 없습니다., en: The volume has no file system.}
     command: {machine: node3, type: vgchange -ay ha_lvm_vg_vdo; mkfs.xfs /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo}
   - goal: group
-    when: size(resources('LVM-activate')) == 0
+    when: size(resources('LVM-activate for~vdo_group')) == 0
     nudge: &status {ko: pcs status를 확인합니다., en: Check pcs status.}
     diagnosis: {ko: 볼륨 그룹을 활성화하는 리소스가 없습니다., en: No resource activates the volume group.}
     command: {machine: node3, type: pcs resource create vdo_lvm ocf:heartbeat:LVM-activate vgname=ha_lvm_vg_vdo vg_access_mode=system_id --group vdo_group}
   - goal: group
-    when: size(resources('Filesystem')) == 0
+    when: size(resources('Filesystem for~vdo_group')) == 0
     nudge: *status
     diagnosis: {ko: 볼륨을 마운트하는 리소스가 없습니다., en: No resource mounts the volume.}
     command:
@@ -254,7 +257,7 @@ hints:
       machine: node3
       type: pcs resource create vdo_export ocf:heartbeat:exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash directory=/nfs-vdo/export fsid=0 --group vdo_group
   - goal: group
-    when: size(resources('IPaddr2')) == 0
+    when: size(resources('IPaddr2 for~vdo_group')) == 0
     nudge: *status
     diagnosis: {ko: 서비스와 함께 이동할 가상 IP가 없습니다., en: There is no virtual IP to move with the service.}
     command: {machine: node3, type: pcs resource create vdo_vip ocf:heartbeat:IPaddr2 ip=192.168.90.250 cidr_netmask=24 --group vdo_group}
@@ -273,25 +276,25 @@ hints:
     command:
       machine: node3
       type: >-
-        pcs resource group add vdo_group resource(LVM-activate); pcs resource group add vdo_group resource(Filesystem) resource(nfsserver) resource(exportfs) resource(IPaddr2) resource(nfsnotify) --after resource(LVM-activate)
+        pcs resource group add vdo_group resource(LVM-activate for~vdo_group); pcs resource group add vdo_group resource(Filesystem for~vdo_group) resource(nfsserver) resource(exportfs) resource(IPaddr2 for~vdo_group) resource(nfsnotify) --after resource(LVM-activate for~vdo_group)
   - goal: group
     when: >-
-      resources('Filesystem').exists(fs, resources('exportfs').exists(r, !inside(r.parameters.directory, fs.parameters.directory)
+      resources('Filesystem for~vdo_group').exists(fs, resources('exportfs').exists(r, !inside(r.parameters.directory, fs.parameters.directory)
       || !same(fs.parameters.directory, '/nfs-vdo') || size(resources('exportfs directory=/nfs-vdo/export')) == 0))
     nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
     diagnosis:
       ko: 마운트 지점 /nfs-vdo 아래의 /nfs-vdo/export를 내보내야 합니다. 노드의 로컬 디스크에 쓴 파일은 페일오버할 때 따라가지 않습니다.
       en: Export /nfs-vdo/export, below the mount point /nfs-vdo. Files on a node's local disk stay behind in a failover.
-    command: {machine: node3, type: pcs resource update resource(Filesystem) directory=/nfs-vdo; pcs resource update resource(exportfs) directory=/nfs-vdo/export}
+    command: {machine: node3, type: pcs resource update resource(Filesystem for~vdo_group) directory=/nfs-vdo; pcs resource update resource(exportfs) directory=/nfs-vdo/export}
   - goal: group
     when: >-
-      resources('Filesystem').exists(fs, resources('nfsserver').exists(r,
+      resources('Filesystem for~vdo_group').exists(fs, resources('nfsserver').exists(r,
       !has(r.parameters.nfs_shared_infodir) || !inside(r.parameters.nfs_shared_infodir, fs.parameters.directory)))
     nudge: *config
     diagnosis:
       ko: 클라이언트 기록이 공유 볼륨에 있어야 페일오버 뒤에 잠금을 복구할 수 있습니다.
       en: Locks can be recovered after a failover only if the client records are on the shared volume.
-    command: {machine: node3, type: "pcs resource update resource(nfsserver) nfs_shared_infodir=fact(resource('Filesystem').parameters.directory)/nfsinfo"}
+    command: {machine: node3, type: "pcs resource update resource(nfsserver) nfs_shared_infodir=fact(resource('Filesystem for~vdo_group').parameters.directory)/nfsinfo"}
   - goal: group
     when: >-
       !['node1', 'node2'].all(n, preference('node3', 'vdo_group') > preference(n, 'vdo_group'))
@@ -365,7 +368,7 @@ exam:
     expect:
       - *whole
       - within: 150
-        holds: size(machines.node3.cluster.online) == 3
+        holds: size(machines.node3.cluster.online) == size(machines.node3.cluster.nodes) && machines.node3.cluster.running
         text: {ko: node3이 스스로 다시 합류합니다., en: node3 rejoins on its own.}
 
 promises:

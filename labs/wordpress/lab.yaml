@@ -33,10 +33,14 @@ goals:
       - running: fence_scsi
       - running: stonith
       - fenceable: all
-      - probe: {machine: node1, run: fence_scsi --action=status --plug=$(crm_node -n) --devices=/dev/sdb}
+      - probe:
+          machine: node1
+          run: >-
+            for pv in $(vgs --foreign --noheadings -o pv_name wp-vg);
+            do fence_scsi --action=status --plug=$(crm_node -n) --devices=${pv%%[0-9]*} || exit; done
         otherwise:
-          ko: /dev/sdb에 node1의 키가 등록되어 있지 않아 펜싱이 이 디스크를 보호하지 못합니다.
-          en: node1's key is not registered on /dev/sdb, so fencing doesn't protect that disk.
+          ko: wp-vg의 디스크에 node1의 키가 등록되어 있지 않아 펜싱이 이 디스크를 보호하지 못합니다.
+          en: node1's key is not registered on the disk of wp-vg, so fencing doesn't protect that disk.
 
   - id: operator
     text:
@@ -245,7 +249,7 @@ hints:
       machine: node1
       type: >-
         pcs stonith create scsi-shooter fence_scsi pcmk_host_list="$(echo node{1..3}.example.com)" pcmk_reboot_action=off
-        devices=/dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdb) meta provides=unfencing --wait=60
+        devices=/dev/disk/by-id/wwn-$(lsblk -dno WWN fact(('wp-vg' in lvm('node1').vgs ? lvm('node1').vgs['wp-vg'].pvs : lvm('node1').unused)[0])) meta provides=unfencing --wait=60
 
   - goal: operator
     when: "!['node1', 'node2', 'node3'].all(n, inGroup(n, 'operator', 'haclient') && password(n, 'operator', 'centos'))"
@@ -389,7 +393,7 @@ hints:
     when: "!('wp-vg' in lvm('node1').vgs)"
     nudge: &vgs {ko: node1에서 vgs --foreign -o+systemid와 lsblk -f를 실행합니다., en: Run vgs --foreign -o+systemid and lsblk -f on node1.}
     diagnosis: {ko: 볼륨 그룹 wp-vg가 없습니다., en: The volume group wp-vg does not exist.}
-    command: {machine: node1, type: vgcreate --setautoactivation n wp-vg /dev/sdb}
+    command: {machine: node1, type: "vgcreate --setautoactivation n wp-vg fact(lvm('node1').unused[0])"}
   - goal: volume
     each: [node2, node3]
     when: "!('wp-vg' in lvm('$node').vgs)"

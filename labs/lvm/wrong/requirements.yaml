@@ -2,7 +2,7 @@
   without: node2# sed
   fails: identity
 
-- says: All three nodes must see it
+- says: Every node must see it
   without: node2# partprobe
   fails: seen
 

@@ -14,7 +14,7 @@
     - from: wrong/colocation-only.sh
 
 - when: >-
-    waitsFor('mysql_srv', 'mysql_vip') && !cib('node3', '//rsc_colocation') && !follows('mysql_srv', 'mysql_vip')
+    waitsFor('mysql_srv', 'mysql_vip') && !cib('node3', "//rsc_colocation[.//@*='mysql_srv']") && !follows('mysql_srv', 'mysql_vip')
   ko: >-
     주소 다음에 MySQL을 시작하면 같은 노드에서 실행될 것 같습니다.
     그러나 순서 제약 조건은 시점만 정하고 위치는 정하지 않으므로, 주소가 없는 노드에서 MySQL이 시작될 수 있습니다.
@@ -43,7 +43,7 @@
     Delete the old one.
   explains: [address]
   attempts:
-    - from: wrong/address-twice.sh
+    - append: node3# pcs resource create old_vip IPaddr2 ip=192.168.90.210 cidr_netmask=24 --force
 
 - when: >-
     waitsFor('mysql_vip', 'mysql_srv') && !waitsFor('mysql_srv', 'mysql_vip')
