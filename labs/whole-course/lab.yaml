@@ -318,34 +318,337 @@ steps:
       ends: all
 
   - id: lvm
-    title: {ko: lvm, en: lvm}
+    title: {ko: 클러스터의 LVM2, en: LVM2 in a cluster}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      subject: storage
+      goals:
+        - id: cluster
+          text:
+            ko: 네 노드가 모두 한 클러스터에서 리소스를 실행할 수 있고, 부팅할 때 클러스터를 시작합니다.
+            en: All four nodes are in one cluster, can run resources, and start the cluster at boot.
+          settling: '!idle'
+          checks:
+            - each: &all-four [node1, node2, node3, node4]
+              holds: size(machines.$node.cluster.online) == 4
+              otherwise: {ko: $node에서 온라인인 노드가 네 대가 아닙니다., en: $node does not see four nodes online.}
+            - each: *all-four
+              holds: machines.$node.units.pacemaker.enabled
+              otherwise: {ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다., en: The cluster does not start at boot on $node.}
+            - holds: size(machines.node1.cluster.standby + machines.node1.cluster.maintenance) == 0 && !same(option('maintenance-mode'), 'true')
+              otherwise: {ko: 스탠바이나 유지 보수 모드가 아직 켜져 있습니다., en: Standby or maintenance is still on.}
+        - id: fencing
+          text: {ko: 모든 노드를 펜싱할 수 있습니다., en: Every node can be fenced.}
+          settling: '!idle'
+          checks:
+            - running: stonith
+            - fenceable: all
+        - id: identity
+          text:
+            ko: 모든 노드에 iSCSI 디스크 세 개와 LVM 시스템 ID가 있습니다.
+            en: Every node has the three iSCSI disks and an LVM system ID.
+          checks:
+            - each: *all-four
+              holds: size(machines.$node.initiator.disks) >= 3 && machines.$node.initiator.automatic
+              otherwise:
+                ko: $node에서 iSCSI 디스크 세 개가 지금 또는 재부팅 뒤에 보이지 않습니다. iSCSI 슬라이드처럼 타깃에 로그인합니다.
+                en: $node lacks the three iSCSI disks, now or after a reboot. Log in to the target, as on the iSCSI slides.
+            - each: *all-four
+              holds: lvm('$node').systemId == machines.$node.hostname
+              otherwise: {ko: $node의 시스템 ID가 호스트 이름이 아닙니다., en: The system ID of $node is not its host name.}
+        - id: volume
+          level: extended
+          text:
+            ko: 클러스터가 공유 볼륨을 마운트하고, 어느 노드든 넘겨받을 수 있습니다.
+            en: The cluster mounts a shared volume, and any node can take it over.
+          settling: '!idle'
+          checks:
+            - running: LVM-activate
+            - running: Filesystem
+            - takesOver: {resource: Filesystem, on: all}
     exercise:
       lab: lvm
+      unscored: [identity]
+      # node4 is a member, and LVM has a devices file.
+      replace:
+        'node1# partprobe /dev/sdc': |-
+          node4# partprobe /dev/sdc && lvmdevices --adddev /dev/sdc1
+          node1# partprobe /dev/sdc && lvmdevices --adddev /dev/sdc1
+        'node2# partprobe /dev/sdc': 'node2# partprobe /dev/sdc && lvmdevices --adddev /dev/sdc1'
+        'without: node2# sed': 'append: node2# sed -i /^system_id_source/d /etc/lvm/lvm.conf'
+        'node3# parted --script /dev/sdc mklabel gpt mkpart primary 0% 100% set 1 lvm on; vgcreate --setautoactivation n ha_lvm_vg_sdc /dev/sdc1; lvcreate -l 100%FREE': >-
+          node3# parted --script /dev/sdc mklabel gpt mkpart primary 0% 100% set 1 lvm on;
+          vgcreate --systemid "" --setautoactivation n ha_lvm_vg_sdc /dev/sdc1; lvcreate -l 100%FREE
+      # It is reasonable to keep services off the node that serves the disks.
+      tolerated: &off-node4
+        - {weakness: takeover-forbidden, on: [node4]}
+        - {weakness: leftover-ban, on: [node4]}
+      exempt: [without sed]
 
   - id: nfs
-    title: {ko: nfs, en: nfs}
+    title: {ko: NFS 서비스, en: NFS service}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      subject: storage
+      goals:
+        - id: volume
+          level: extended
+          text: {ko: 모든 노드가 NFS를 제공할 준비가 되어 있습니다., en: Every node is ready to serve NFS.}
+          checks:
+            - each: *all-four
+              holds: "'nfs-utils' in machines.$node.packages"
+              otherwise: {ko: $node에 nfs-utils가 설치되어 있지 않습니다., en: nfs-utils is not installed on $node.}
+            - each: *all-four
+              admits: {machine: $node, from: 192.168.90.0/24, port: 2049}
+        - id: share
+          level: extended
+          latched: true
+          text:
+            ko: 클러스터가 공유 볼륨의 디렉터리를 가상 IP로 내보냅니다.
+            en: The cluster exports a directory of a shared volume at a virtual IP.
+          settling: '!idle'
+          checks:
+            - running: nfsserver
+            - running: exportfs
+            - holds: resources('exportfs').all(e, resources('Filesystem').exists(fs, inside(e.parameters.directory, fs.parameters.directory)))
+              otherwise: {ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다., en: An exported directory is not on a shared volume.}
+            - running: IPaddr2
+        - id: cleared
+          text:
+            ko: 클러스터가 동작하고, NFS 서버와 192.168.90.250 주소를 쓰는 리소스가 남아 있지 않습니다.
+            en: The cluster runs, and no resource is left that has the NFS server or 192.168.90.250.
+          settling: '!idle'
+          checks:
+            - &cluster-runs
+              each: *all-four
+              holds: size(machines.$node.cluster.online) == 4 && lvm('$node').systemId != ''
+              otherwise:
+                ko: LVM 슬라이드에서 만든 클러스터가 필요합니다. $node에서 온라인인 노드가 네 대가 아니거나 LVM 시스템 ID가 없습니다.
+                en: This needs the cluster from the LVM slides. $node does not see four nodes online, or has no LVM system ID.
+            - holds: size(resources('nfsserver|exportfs|nfsnotify') + resources('IPaddr2 ip=192.168.90.250')) == 0
+              otherwise: {ko: 시연에서 만든 리소스가 아직 있습니다., en: Resources of the demonstration are still there.}
+            - each: *all-four
+              holds: "'nfs-utils' in machines.$node.packages"
+              otherwise: {ko: $node에 nfs-utils가 설치되어 있지 않습니다., en: nfs-utils is not installed on $node.}
     exercise:
       lab: nfs-vdo
+      # node4 is a member, LVM has a devices file, and the fence device lists its disks.
+      replace:
+        for n in node1 node2 node3: for n in node{1..4}
+        'node3# lvcreate': |-
+          node1-4# lvmdevices --adddev /dev/sde
+          node3# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sde)
+          node3# lvcreate
+        '; lvcreate': |-
+
+          node1-4# lvmdevices --adddev /dev/sde
+          node3# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sde)
+          node3# lvcreate
+        'from: wrong/only-node4-admitted.sh': 'append: node2# firewall-cmd --permanent --remove-service={nfs,nfs3}'
+      # The slides have opened the firewalls.
+      without: [wrong/only-node4-admitted.sh]
+      goals:
+        - id: fenced-disk
+          text: &fenced-disk {ko: 펜싱이 새 디스크도 보호합니다., en: Fencing protects the new disk too.}
+          checks:
+            - holds: has(lvm('node3').vgs.ha_lvm_vg_vdo)
+              otherwise: {ko: node3에서 ha_lvm_vg_vdo가 보이지 않습니다., en: node3 does not see ha_lvm_vg_vdo.}
+            - probe:
+                machine: node3
+                run: >-
+                  pcs stonith config | grep -q type=fence_scsi || exit 0;
+                  for pv in $(vgs --foreign --noheadings -o pv_name ha_lvm_vg_vdo);
+                  do fence_scsi --action=status --plug=$(crm_node -n) --devices=${pv%%[0-9]*} || exit; done
+              otherwise: &unfenced-disk
+                ko: fence_scsi의 devices에 이 볼륨의 디스크가 없어서, 펜싱된 노드가 계속 쓸 수 있습니다.
+                en: The volume's disk is not among the devices of fence_scsi, so a fenced node could still write to it.
+      hints:
+        - goal: fenced-disk
+          when: has(lvm('node3').vgs.ha_lvm_vg_vdo)
+          nudge: &fence-look {ko: 'pcs stonith config와 lsblk -o NAME,WWN의 출력을 비교합니다.', en: 'Compare pcs stonith config with lsblk -o NAME,WWN.'}
+          diagnosis: &fence-why
+            ko: update-scsi-devices는 다른 리소스를 재시작하지 않고 디스크를 추가합니다.
+            en: update-scsi-devices adds a disk without restarting the other resources.
+          command:
+            machine: node3
+            type: >-
+              pcs stonith update-scsi-devices resource(fence_scsi)
+              add /dev/disk/by-id/wwn-$(lsblk -dno WWN fact(lvm('node3').vgs.ha_lvm_vg_vdo.pvs[0]))
+      tolerated: *off-node4
+      exempt: [without dnf install, without firewall-cmd]
 
   - id: apache
-    title: {ko: apache, en: apache}
+    title: {ko: 아파치 서비스, en: Apache service}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      goals:
+        - id: prepared
+          text: {ko: 클러스터의 모든 노드가 아파치를 실행할 준비가 되어 있습니다., en: Every node of the cluster is ready to run Apache.}
+          checks:
+            - *cluster-runs
+            - each: *all-four
+              holds: "'httpd' in machines.$node.packages && httpd('$node', '').hasStatusPage"
+              otherwise: {ko: $node에 httpd나 상태 페이지가 없습니다., en: $node lacks httpd or its status page.}
+            - each: *all-four
+              admits: {machine: $node, from: 192.168.90.0/24, port: 80}
+        - id: site
+          text:
+            ko: ha_httpd 그룹이 http://192.168.90.210/ 주소에서 응답합니다.
+            en: The group ha_httpd answers at http://192.168.90.210/.
+          settling: '!idle'
+          checks:
+            - running: ha_httpd
+            - holds: resources('ha_httpd').exists(r, r.id == 'website')
+              otherwise: {ko: ha_httpd에 website 리소스가 없습니다., en: ha_httpd has no resource website.}
+            - servedAt: {address: 'http://192.168.90.210/index.html', from: node4}
+        - id: room
+          text:
+            ko: 두 번째 사이트가 쓸 node1과 마운트 지점 /var/www/html이 비어 있습니다.
+            en: node1 and the mount point /var/www/html are free for a second site.
+          settling: '!idle'
+          checks:
+            - holds: "!(runs('ha_httpd') in ['', 'node1'])"
+              otherwise: {ko: ha_httpd가 node1이 아닌 노드에서 실행되어야 합니다., en: ha_httpd must run on a node other than node1.}
+            - holds: size(resources('Filesystem directory=/var/www/html')) == 0
+              otherwise: {ko: /var/www/html에 마운트하는 리소스가 이미 있습니다., en: A resource already mounts /var/www/html.}
     exercise:
       lab: apache
+      unscored: [prepared]
+      # No disk is left, and the first site may have any page.
+      replace:
+        'node1# vgcreate --setautoactivation n vg_web /dev/sdd': |-
+          node4# targetcli backstores/fileio create web /var/lib/iscsi_disks/web.img 1G
+          node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/web
+          node4# targetcli saveconfig
+          node1-4# iscsiadm -m session --rescan
+          node1# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdf)
+          node1# vgcreate --setautoactivation n vg_web /dev/sdf
+          node2-4# lvmdevices --adddev /dev/sdf
+        'from: node4, shows: Hello Pacemaker': 'from: node4'
+        grep 'Hello Pacemaker': grep -v 'Hello ApACHE'
+        'from: wrong/unread-status-page.sh': 'append: node1# rm /etc/httpd/conf.d/server-status.conf'
+      without: [wrong/unread-status-page.sh]
+      goals:
+        - id: fenced-disk
+          text: *fenced-disk
+          checks:
+            - holds: has(lvm('node1').vgs.vg_web)
+              otherwise: {ko: node1에서 vg_web이 보이지 않습니다., en: node1 does not see vg_web.}
+            - probe:
+                machine: node1
+                run: >-
+                  pcs stonith config | grep -q type=fence_scsi || exit 0;
+                  for pv in $(vgs --foreign --noheadings -o pv_name vg_web);
+                  do fence_scsi --action=status --plug=$(crm_node -n) --devices=${pv%%[0-9]*} || exit; done
+              otherwise: *unfenced-disk
+      hints:
+        - goal: service
+          when: "!has(lvm('node1').vgs.vg_web) && size(machines.node1.initiator.disks) == size(machines.node4.target.backstores) && size(lvm('node1').unused) == 0"
+          nudge: {ko: node1에서 lsblk -f를 실행합니다., en: Run lsblk -f on node1.}
+          diagnosis: {ko: 모든 디스크를 다른 서비스가 쓰고 있습니다. 타깃에 LUN을 추가합니다., en: Other services use all the disks. Add a LUN to the target.}
+          command:
+            machine: node4
+            type: >-
+              targetcli backstores/fileio create web /var/lib/iscsi_disks/web.img 1G;
+              targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/luns create /backstores/fileio/web; targetcli saveconfig
+        - goal: service
+          each: *all-four
+          when: size(machines.$node.initiator.disks) < size(machines.node4.target.backstores.filter(b, b.exported))
+          nudge: {ko: $node에서 lsblk를 실행합니다., en: Run lsblk on $node.}
+          diagnosis: {ko: 새 LUN은 세션을 다시 스캔한 노드에만 보입니다., en: A node sees a new LUN only after it rescans its session.}
+          command: {machine: $node, type: iscsiadm -m session --rescan}
+        - goal: fenced-disk
+          when: has(lvm('node1').vgs.vg_web)
+          nudge: *fence-look
+          diagnosis: *fence-why
+          command:
+            machine: node1
+            type: >-
+              pcs stonith update-scsi-devices resource(fence_scsi)
+              add /dev/disk/by-id/wwn-$(lsblk -dno WWN fact(lvm('node1').vgs.vg_web.pvs[0]))
+      tolerated: *off-node4
+      exempt: [without dnf install, without printf, without firewall-cmd]
 
   - id: mysql
-    title: {ko: mysql, en: mysql}
+    title: {ko: GFS2와 MySQL, en: GFS2 and MySQL}
     slides:
-      goals: [{id: todo, text: {ko: todo, en: todo}, succeeds: 'host# true'}]
+      subject: storage
+      goals:
+        - id: locking
+          level: extended
+          text: {ko: 클러스터가 모든 노드에서 잠금 관리자를 실행합니다., en: The cluster runs the lock managers on every node.}
+          settling: '!idle'
+          checks:
+            - holds: "['controld', 'lvmlockd'].all(agent, resources(agent).exists(r, size(r.machines) == 4))"
+              otherwise: {ko: controld나 lvmlockd가 실행되지 않는 노드가 있습니다., en: Some node does not run controld or lvmlockd.}
+        - id: mounted
+          level: extended
+          text: {ko: 모든 노드가 GFS2 파일 시스템 하나를 동시에 마운트합니다., en: All nodes mount one GFS2 file system at the same time.}
+          settling: '!idle'
+          checks:
+            - running: Filesystem fstype=gfs2
+            - each: *all-four
+              running: {resource: Filesystem fstype=gfs2, on: $node}
+        - id: options
+          level: extended
+          text: {ko: 클러스터가 반으로 갈라져도 한쪽이 쿼럼을 유지합니다., en: One half of the cluster keeps quorum in an even split.}
+          checks:
+            - holds: "'auto_tie_breaker' in machines.node4.cluster.quorumOptions"
+              otherwise: {ko: 실행 중인 corosync에 auto_tie_breaker가 꺼져 있습니다., en: auto_tie_breaker is off in the running corosync.}
+        - id: running
+          text: {ko: 네 노드가 모두 온라인입니다., en: All four nodes are online.}
+          settling: '!idle'
+          checks:
+            - each: *all-four
+              holds: size(machines.$node.cluster.online) == 4
+              otherwise: {ko: $node에서 온라인인 노드가 네 대가 아닙니다., en: $node does not see four nodes online.}
     exercise:
       lab: mysql
+      # The slide's address is the web site's.
+      replace:
+        192.168.90.210: 192.168.90.220
+        192\.168\.90\.210: 192\.168\.90\.220
+        "node3# pcs resource delete httpd_vip\n": ''
+        'pcs resource delete httpd_vip; ': ''
+      without: [wrong/address-twice.sh]
+      # Each web site is barred from whichever node the other has come to run on.
+      tolerated:
+        - {weakness: takeover-forbidden, resource: web_group}
+        - {weakness: takeover-forbidden, resource: ha_httpd}
 
   - id: wordpress
-    title: {ko: wordpress, en: wordpress}
+    title: {ko: '종합문제: WordPress와 MariaDB', en: 'Final exercise: WordPress and MariaDB'}
+    slides:
+      goals:
+        - id: destroyed
+          text: {ko: 어느 노드에도 클러스터가 없습니다., en: No node is in a cluster.}
+          checks:
+            - each: *all-four
+              holds: machines.$node.running && !machines.$node.cluster.configured
+              otherwise: {ko: $node의 전원이 꺼져 있거나 클러스터 구성이 남아 있습니다., en: '$node is powered off, or still has a cluster configuration.'}
+        - id: leftovers
+          text: {ko: MySQL과 공유 잠금 설정이 남아 있지 않습니다., en: MySQL and the setting for shared locking are gone.}
+          checks:
+            - each: [node1, node2, node3]
+              holds: "!('mysql-server' in machines.$node.packages) && !allows('$node', '192.168.90.140', 3306)"
+              otherwise: {ko: $node에 mysql-server가 있거나 3306번 포트가 열려 있습니다., en: '$node still has mysql-server, or port 3306 is open.'}
+            - each: [node1, node2, node3]
+              holds: "!file('$node', '/etc/lvm/lvm.conf').matches(r'(?m)^\\s*use_lvmlockd *= *1')"
+              otherwise: {ko: $node에서 use_lvmlockd가 아직 켜져 있습니다., en: use_lvmlockd is still on on $node.}
+        - id: disk
+          text: {ko: 세 노드에 비어 있는 공유 디스크가 있습니다., en: The three nodes have an empty shared disk.}
+          checks:
+            - each: [node1, node2, node3]
+              holds: size(lvm('$node').unused) > 0
+              otherwise: {ko: $node에 비어 있는 iSCSI 디스크가 없습니다., en: $node has no empty iSCSI disk.}
     exercise:
       lab: wordpress
+      ends: all
+      # LVM has a devices file.
+      replace:
+        'node1# lvcreate': |-
+          node2-3# lvmdevices --adddev /dev/sdb
+          node1# lvcreate
+        '/dev/sdb; lvcreate': |-
+          /dev/sdb
+          node2-3# lvmdevices --adddev /dev/sdb
+          node1# lvcreate
+      # The earlier steps have done these.
+      exempt: [without fence-agents-scsi, without firewall-cmd, without server-status, without system_id_source, without alert_file.sh.sample]
