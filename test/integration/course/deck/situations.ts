@@ -113,6 +113,48 @@ node4# vgcreate --shared --locktype dlm --vg_gfs2 /dev/sde1`,
   },
   { start: 'gfs2', script: failover('node3', 1), raises: ['httpd-without-activation'], endsWithout: /Stopped|Failed/ },
   { start: 'gfs2', script: failover('node1', 1), raises: ['lvm-on-one-node'], endsWithout: /Stopped|Failed/ },
+  {
+    start: 'nfs',
+    script: `node3# parted --script /dev/sdc mklabel gpt mkpart primary 0% 100%; vgcreate ha_lvm_vg_sdc /dev/sdc1
+node2# parted --script /dev/sdc mklabel msdos mkpart primary 0% 100%
+node2# pvcreate /dev/sdc1`,
+    raises: ['disk-of-lvm-exercise'],
+  },
+  {
+    start: 'apache-prep',
+    script: 'node3# pcs resource create vdo_vip IPaddr2 ip=192.168.90.250 cidr_netmask=24 --group vdo_group',
+    raises: ['second-nfs-server'],
+  },
+  {
+    start: 'gfs2',
+    script: `node1# pcs resource create web_fs Filesystem device=/dev/vg_web/lv_web directory=/var/www/html fstype=xfs --group web_group
+node1# pcs constraint location web_group prefers node1.example.com; sleep 60
+node1# pcs status`,
+    raises: ['second-site-mount-point'],
+  },
+  {
+    start: 'gfs2',
+    script: `node4# targetcli backstores/fileio create vdo /var/lib/iscsi_disks/vdo.img 2G
+node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/vdo
+node1-4# iscsiadm -m session --rescan
+node3# vgcreate ha_lvm_vg_vdo /dev/sde; lvcreate -l 100%FREE ha_lvm_vg_vdo; vgchange -an ha_lvm_vg_vdo
+node4# parted --script /dev/sde mklabel gpt mkpart primary 0% 100%
+node3# pcs resource create vdo_lvm LVM-activate vgname=ha_lvm_vg_vdo vg_access_mode=system_id
+node3# pcs status`,
+    raises: ['disk-of-nfs-exercise'],
+  },
+  {
+    start: 'end',
+    script: `node3# pcs resource create mysql_vip IPaddr2 ip=192.168.90.210 cidr_netmask=24
+node3# pcs resource config mysql_vip | grep ip=192.168.90.220`,
+    raises: ['address-of-web-site'],
+  },
+  {
+    start: 'gfs2',
+    script: `node1# pcs cluster setup wordpress-srv node{1..3}.example.com
+node1# pcs cluster setup wordpress-srv node{1..3}.example.com`,
+    raises: ['old-cluster-in-the-way'],
+  },
 ];
 
 /** The slides' commands, failing for reasons that are not the slides' fault. */
