@@ -5,7 +5,8 @@ node4# pcs cluster setup ha_cluster_lab node{1..4}.example.com --enable --start 
 node4# pcs node standby node1.example.com
 node4# pcs node maintenance node3.example.com
 node4# pcs property set maintenance-mode=true
-node4# pcs status
+node4# pcs status nodes
+node4# pcs property
 node4# pcs property unset maintenance-mode
 node4# pcs node unmaintenance node3.example.com
 node4# pcs node unstandby node1.example.com

@@ -1,7 +1,7 @@
 # The old cluster.
 node4# umount /mnt/vdo
 node4# pcs cluster stop --all
-node4# pcs cluster destroy --all
+node4# pcs cluster destroy --all --force
 # What it has left behind.
 node2-3# dnf -y remove mysql-server mysql
 node2-3# rm -rf /etc/my.cnf.d/cluster.cnf /var/lib/mysql
