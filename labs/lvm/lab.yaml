@@ -120,13 +120,18 @@ hints:
         sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
 
   - goal: volume
-    when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc)"
+    when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').unused.exists(d, d.startsWith('/dev/sdc'))"
     nudge: &vgs {ko: node3에서 vgs -o+systemid와 lvs를 봅니다., en: Look at vgs -o+systemid and lvs on node3.}
-    diagnosis: {ko: 볼륨 그룹이 아직 없습니다., en: There is no such volume group yet.}
+    diagnosis: &no-vg {ko: 볼륨 그룹이 아직 없습니다., en: There is no such volume group yet.}
     command:
       machine: node3
       type: >-
-        vgcreate --setautoactivation n ha_lvm_vg_sdc fact((lvm('node3').unused.filter(d, d.startsWith('/dev/sdc')) + lvm('node3').unused)[0])
+        vgcreate --setautoactivation n ha_lvm_vg_sdc fact(lvm('node3').unused.filter(d, d.startsWith('/dev/sdc'))[0])
+  - goal: volume
+    when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').unused) > 0"
+    nudge: *vgs
+    diagnosis: *no-vg
+    command: {machine: node3, type: "vgcreate --setautoactivation n ha_lvm_vg_sdc fact(lvm('node3').unused[0])"}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').vgs.ha_lvm_vg_sdc.luns) < size(lvm('node3').vgs.ha_lvm_vg_sdc.pvs)
     nudge: {ko: node3에서 pvs를 봅니다., en: Look at pvs on node3.}
