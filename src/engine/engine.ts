@@ -56,6 +56,7 @@ import { isUntouched, type Origin } from './replay/input-log';
 import { SittingAccess } from './sittings/access';
 import { installFirstWorld } from './startup';
 import { rememberOwnStart } from './steps/own-starts';
+import { stampOpenPart } from './steps/stamps';
 import { OutputGate } from './terminals/output-gate';
 import { Terminals } from './terminals/terminals';
 import { logIn, typeKeys } from './terminals/user-input';
@@ -604,6 +605,7 @@ export class Engine implements EngineContext {
     this.#examiner?.watch();
     this.#taskRecorder.watch();
     this.recheck.watch();
+    if (this.persistence.isRestored) stampOpenPart(this, 'usedAt');
     this.persistence.watch();
     const { showsResult, delivery } = this.policy;
     if (showsResult && delivery !== 'server')

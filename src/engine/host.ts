@@ -10,6 +10,7 @@ import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
 import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
+import { linkedLab } from './steps/whereabouts';
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
@@ -159,13 +160,17 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'site.source': async () => engine.world.ownSite ?? null,
     'rehearsal.open': (plan) => clusters.rehearse(engine, plan),
     'rehearsal.view': async () => (await import('./rehearsal')).rehearsalView(engine.world),
-    'lab.open': ({ lab, student }) =>
+    'lab.open': ({ lab: named, student, avoidsCheckpoint }) =>
       done(async () => {
+        const { labs } = engine.labSession.catalogue;
+        const lab = avoidsCheckpoint ? linkedLab(labs, engine.persistence.progress.marks, named) : named;
         // A link may name any lab. An unknown one is ignored, as it is when the page loads.
-        if (engine.labSession.catalogue.labs.some(({ id }) => id === lab)) await engine.openLab(lab, student);
+        if (labs.some(({ id }) => id === lab)) await engine.openLab(lab, student);
       })(),
     'step.goOn': async ({ lab }) => (await import('./steps/requests')).goOn(engine, lab),
     'step.catchUp': async (params) => (await import('./steps/requests')).catchUp(engine, params),
+    'step.running': async () => (await import('./steps/running')).runningWork(engine),
+    'step.text': async ({ lab, language }) => (await engine.labSession.load(lab)).text(language, engine.world),
     'lab.add': async (params) => (await importedLabs()).add(params),
     'lab.recall': async () => (await importedLabs()).restore(),
     'lab.remove': async ({ lab }) => (await importedLabs()).remove(lab),

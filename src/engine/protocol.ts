@@ -145,12 +145,16 @@ export interface Requests {
   'site.source': { params: null; answer: OwnSite | null };
   /** Null outside a rehearsal. */
   'rehearsal.view': { params: null; answer: RehearsalView | null };
-  /** Switches to another lab: its saved world, or its start world. */
-  'lab.open': { params: { lab: string; student?: string }; answer: null };
+  /** Switches to another lab: its saved world, or its start world. With `avoidsCheckpoint`, see `linkedLab`. */
+  'lab.open': { params: { lab: string; student?: string; avoidsCheckpoint?: true }; answer: null };
   /** Goes on to another part of a lab with steps, on the present machines. If there are obstacles, nothing changes. */
   'step.goOn': { params: { lab: string }; answer: readonly Obstacle[] };
   /** Opens a part at its checkpoint. The present machines are kept as a cluster with this name. */
   'step.catchUp': { params: { lab: string; name: Translated }; answer: null };
+  /** What going on would end. */
+  'step.running': { params: null; answer: readonly PendingWork[] };
+  /** The text of a part that isn't open. */
+  'step.text': { params: { lab: string; language: Language }; answer: string };
   /** Imports and opens a lab. Answers its id, or why it can't run. `student` names the learner, and seeds the variables. */
   'lab.add': {
     params: { files: LabFiles; student?: string };

@@ -6,6 +6,7 @@ import { readStoredWork, recoverWork, type SavedWork, type StoredWork } from './
 import type { WorldStore } from './persistence/world-store';
 import type { LabCatalogue, SimulationFactory } from './ports';
 import type { StartAnswer, StartOrder } from './protocol';
+import { linkedLab } from './steps/whereabouts';
 
 interface Sources {
   readonly store: WorldStore;
@@ -37,7 +38,10 @@ export async function installFirstWorld(
   if (answer.outcome === 'broken') autosave.suspend('broken-world');
   // By default, the first lab that has machines. The lab that builds them is opened only on request.
   const firstLab = first.world ? null : (first.lab ?? labs.labs.find((each) => each.world !== 'empty')?.id);
-  const wanted = lab ?? (resumed ? resumed.lab?.id : firstLab);
+  // Other links needn't wait for the marks.
+  if (labs.labs.some(({ part }) => part && (part.id === lab || part.of === lab))) await marksRead;
+  const linked = lab === null || lab === resumed?.lab?.id ? lab : linkedLab(labs.labs, progress.marks, lab);
+  const wanted = linked ?? (resumed ? resumed.lab?.id : firstLab);
   const known = labs.labs.find(({ id }) => id === wanted)?.id ?? null;
   if (saved) {
     const { world, moment } = saved;

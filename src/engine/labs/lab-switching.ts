@@ -79,14 +79,18 @@ export async function replaceWorld(
   label: string,
   origin: Origin,
   branch: TimelineBranch | null,
+  { keepsWatchers = false } = {},
 ): Promise<void> {
-  const { persistence } = engine;
+  const { persistence, terminals } = engine;
   const lab = world.lab?.id ?? null;
+  const replace = () => engine.install(world, origin, 'replaced', branch);
+  const install = keepsWatchers ? () => terminals.carryOver(engine.world, world, replace) : replace;
+
   if (lab === engine.lab) {
     await engine.act(() => {
       engine.timeline.leave(engine.world);
       engine.checkpoint(label);
-      engine.install(world, origin, 'replaced', branch);
+      install();
     });
   } else {
     const saved = await persistence.progress.find(lab);
@@ -94,7 +98,7 @@ export async function replaceWorld(
     await persistence.restore(engine.lab);
     await engine.act(() => {
       persistence.switchLab(engine.lab, { undo, exam: null, learner: saved?.learner });
-      engine.install(world, origin, 'replaced', branch);
+      install();
     });
   }
   engine.labSession.forgetVerdicts();

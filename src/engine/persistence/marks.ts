@@ -45,6 +45,10 @@ export interface Mark {
   readonly examEnds?: Readonly<Record<string, number | undefined>>;
   /** The learners who had given up when their work was put aside for another's. */
   readonly gaveUpEarlier?: readonly number[];
+  /** When the student went on to this part of a lab with steps, or caught up at it, in ms since 1970. */
+  readonly begunAt?: number;
+  /** When they last came to it from another part. */
+  readonly usedAt?: number;
   readonly recheck?: RecheckRecord;
   /** How often each learner has begun the exam. */
   readonly sittings?: Readonly<Record<string, number>>;

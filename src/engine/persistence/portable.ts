@@ -71,6 +71,8 @@ export const markSchema = z.object({
   challenge: flag,
   tools: z.optional(z.literal('current')),
   gaveUp: flag,
+  begunAt: z.optional(count),
+  usedAt: z.optional(count),
 } satisfies Record<Exclude<keyof Mark, LocalField>, z.ZodMiniType>);
 
 export type PortableMark = z.infer<typeof markSchema>;
@@ -80,5 +82,6 @@ export function mergeMark(progress: LabProgress, lab: string, mark: PortableMark
   const own = entryOf(progress.marks, lab);
   const { met, of, tiles, areTilesOutdated } = hasItsMachines ? mark : (own ?? mark);
   const isEarlier = own?.isEarlier ?? (hasItsMachines || !own ? mark.isEarlier : undefined);
-  progress.mark(lab, { ...mark, met, of, tiles, areTilesOutdated, isEarlier });
+  const { begunAt, usedAt } = hasItsMachines ? { ...own, ...mark } : { ...mark, ...own };
+  progress.mark(lab, { ...mark, met, of, tiles, areTilesOutdated, isEarlier, begunAt, usedAt });
 }

@@ -50,6 +50,8 @@ const FULL_MARK: Required<PortableMark> = {
   challenge: true,
   tools: 'current',
   gaveUp: true,
+  begunAt: 1,
+  usedAt: 2,
 };
 
 const engines: Engine[] = [];

@@ -6,9 +6,12 @@ import { printOf } from '../class/result';
 import { type Run, runOf } from '../class/run';
 import { clusterId } from '../clusters/cluster';
 import type { Engine } from '../engine';
+import { replaceWorld } from '../labs/lab-switching';
+import { slotOf } from '../persistence/lab-progress';
 import type { Requests } from '../protocol';
-import { isUntouched, type Start } from '../replay/input-log';
+import { isUntouched, type Origin, type Start } from '../replay/input-log';
 import { type RecordedOutcome, recordOutcome } from '../replay/outcome';
+import { stampOpenPart } from './stamps';
 
 async function labOf(engine: Engine, id: string | null, world: World): Promise<Lab> {
   const lab = id === null ? undefined : (await engine.labSession.load(id)).variantFor?.(world);
@@ -19,6 +22,26 @@ async function labOf(engine: Engine, id: string | null, world: World): Promise<L
 function startAfter({ start: { earlier = [], ...start }, legs }: Run, closed: World, outcome: RecordedOutcome): Start {
   const { revision, setup, ...common } = start;
   return { ...common, earlier: [...earlier, { run: { start, legs }, worldPrint: printOf(closed), outcome }] };
+}
+
+/** Opens the part `id` for the present learner, with `world` as its start. */
+async function begin(engine: Engine, id: string, world: World, origin: Origin): Promise<void> {
+  const { persistence } = engine;
+  await persistence.restore(engine.lab);
+  const { learner, progress } = persistence;
+  const saved = id === engine.lab ? null : await progress.find(id);
+
+  // On a shared computer, somebody else's work must not become this learner's undo step.
+  if (learner !== undefined && saved?.learner !== undefined && saved.learner !== learner) {
+    progress.put(slotOf(id, saved.learner), saved);
+    progress.put(id, { world, undo: [], exam: null, learner });
+    progress.changeOwner(id, saved.learner, learner);
+  }
+
+  await replaceWorld(engine, world, 'reset', origin, null, { keepsWatchers: world.lab?.begun !== undefined });
+  persistence.learner ??= learner;
+  stampOpenPart(engine, 'begunAt');
+  await engine.openLab(id);
 }
 
 /** Goes on to the part `id` with the present machines, unless there are obstacles. Earlier work in it becomes an undo step. */
@@ -39,8 +62,8 @@ export async function goOn(engine: Engine, id: string): Promise<readonly Obstacl
   if (obstacles.length > 0) return obstacles;
 
   const outcome = recordOutcome(await (await engine.labSession.load(left.id)).grade(closed));
-  await engine.replace(world, 'reset', run ? { start: { ...startAfter(run, closed, outcome), lab: id } } : { world });
-  await engine.openLab(id);
+  const origin = run ? { start: { ...startAfter(run, closed, outcome), lab: id } } : { world };
+  await begin(engine, id, world, origin);
   return [];
 }
 
@@ -61,7 +84,6 @@ export async function catchUp(engine: Engine, { lab: id, name }: Requests['step.
     persistence.clusters.add({ id: copy, name, isNamed: true });
   });
 
-  await engine.replace(world, 'reset', { start });
-  await engine.openLab(id);
+  await begin(engine, id, world, { start });
   return null;
 }

@@ -159,6 +159,13 @@ export class Terminals {
     return [...this.#open.values()].map((entry) => entry.port.state);
   }
 
+  /** Those whose foreground job wouldn't go on in another world. */
+  get busy(): Pick<TerminalPort, 'machine' | 'command'>[] {
+    return [...this.#open.values()]
+      .map(({ port }) => port)
+      .filter(({ command, resumption }) => command !== '' && !resumption?.watcher);
+  }
+
   /** The running commands that aren't blocked on output. The clock fast-forwards for these. */
   get working(): Pick<TerminalPort, 'machine' | 'command' | 'blockedSince'>[] {
     return [...this.#open.values()]

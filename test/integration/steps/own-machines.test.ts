@@ -126,6 +126,38 @@ test('a service that the student had removed before the exercise is not asked fo
   expect((await grade(page, await resultOf(page))).score.passed).toBe(true);
 });
 
+test('a link opens the part that was used last, and never a checkpoint', async () => {
+  const page = await open();
+  const follow = async (lab: string) => {
+    await page.enter('lab.open', { lab, avoidsCheckpoint: true });
+    return page.engine.lab;
+  };
+
+  expect(await follow('day--address')).toBe('day--notes--slides');
+  await reachLastExercise(page);
+  expect(await follow('day--notes')).toBe('day--notes');
+
+  await page.type(0, 'true');
+  await page.enter('chapter.open', { chapter: 'practice-pair' });
+  expect(await follow('day')).toBe('day--notes');
+});
+
+test('a backup brings back a part in which nothing has been typed yet, on the student’s machines', async () => {
+  const first = await open();
+  await reachLastExercise(first);
+  const { bytes } = (await first.ask('portfolio', ['collect', { name: '', sender: '' }, {}, true])) as {
+    bytes: Uint8Array;
+  };
+
+  const page = await open();
+  await page.enter('portfolio', ['merge', bytes, 'file']);
+  await page.enter('lab.open', { lab: 'day', avoidsCheckpoint: true });
+
+  expect(page.engine.lab).toBe('day--address');
+  expect(page.file('node1', '/root/own')).toBe('mine\n');
+  expect(page.engine.persistence.progress.marks['day--notes']?.done).toBe(true);
+});
+
 test("starting a step over returns to the student's machines, and catching up keeps them as a cluster", async () => {
   const page = await open();
   await reachLastExercise(page);
