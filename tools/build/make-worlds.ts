@@ -60,13 +60,18 @@ const folder = new WorldFolder([
   await startWorld('after-practice-trio', 1),
 ]);
 
-/** Each is made from the one before it, as `after` would. */
-async function checkpointsOf(id: string): Promise<Record<string, World>> {
+/** Each is made from the one before it, as `after` would. Whoever begins with the first needn't download the others. */
+async function checkpointFiles(id: string): Promise<Made['files']> {
   const course = labCatalogue('labs');
-  const worlds: Record<string, World> = {};
+  const worlds: [string, World][] = [];
   for (const part of course.parts.filter(({ of }) => of === id))
-    worlds[part.id] = await (await course.load(part.id)).start(1);
-  return worlds;
+    worlds.push([part.id, await (await course.load(part.id)).start(1)]);
+
+  const [[first, start], ...later] = worlds as [[string, World], ...[string, World][]];
+  return {
+    [`lab/${first}`]: JSON.stringify(folder.fold(start)),
+    [`steps/${id}`]: JSON.stringify(folder.fold(Object.fromEntries(later))),
+  };
 }
 
 // Booting five machines and running a lab's before.sh would take a slow browser several seconds.
@@ -74,8 +79,7 @@ async function make(job: Job): Promise<Made> {
   if (job === 'common') return { files: { common: JSON.stringify(folder.common) } };
   if (job === 'figure/home') return { files: { [job]: JSON.stringify(await recordHomeExperiment()) } };
 
-  if (job.startsWith('steps/'))
-    return { files: { [job]: JSON.stringify(folder.fold(await checkpointsOf(job.slice('steps/'.length)))) } };
+  if (job.startsWith('steps/')) return { files: await checkpointFiles(job.slice('steps/'.length)) };
 
   const lab = labs.find(({ id }) => job === `lab/${id}`);
   if (!lab) return { files: { [job]: JSON.stringify(folder.fold(await startWorld(job, 1))) } };

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { partsOf } from '../../src/lab/steps/outline.ts';
 import { CHAPTERS } from '../../src/lab/worlds/chapters.ts';
 import { listFolder } from '../folders.ts';
 import { ROOT } from './graph.ts';
@@ -24,8 +25,11 @@ export function essentialFiles(): Map<string, Job> {
 /** The same for the site, which also has the labs' previews and every cluster that a link opens. */
 export function siteWorldFiles(): Map<string, Job> {
   const previews = cards('labs').map(({ id }) => [`preview/${id}`, `lab/${id}`] as const);
-  const others = [...linkedWorlds(), ...steppedLabs('labs').map(({ id }) => `steps/${id}`)];
-  return new Map([...essentialFiles(), ...previews, ...others.map((name) => [name, name] as const)]);
+  const checkpoints = steppedLabs('labs').flatMap((lab) =>
+    [`steps/${lab.id}`, `lab/${partsOf(lab)[0]?.id}`].map((name) => [name, `steps/${lab.id}`] as const),
+  );
+  const others = linkedWorlds();
+  return new Map([...essentialFiles(), ...previews, ...checkpoints, ...others.map((name) => [name, name] as const)]);
 }
 
 const folder = (name: string) => join(ROOT, 'content/course', name);

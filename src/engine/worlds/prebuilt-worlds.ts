@@ -34,9 +34,9 @@ export function fetchPreview(lab: string): Promise<LabPreview | undefined> {
 export async function fetchWorld(name: string): Promise<World | undefined> {
   const lab = name.replace(/^lab\//, '');
   const owner = lab === name ? undefined : ownerOf(lab);
-  if (owner === undefined) return fetchFolded<World>(name);
+  if (owner === undefined || prebuilt(name) !== undefined) return fetchFolded<World>(name);
 
-  // The checkpoints of a lab with steps are much alike, so they share a file.
+  // The checkpoints of a lab with steps are much alike, so they share a file. Only the first has its own.
   return entryOf(await fetchFolded<Record<string, World>>(`steps/${owner}`), lab);
 }
 
