@@ -43,10 +43,6 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
   await button(course.getByRole('dialog'), 'Chapter: Scores and stickiness').click();
   await expect(course.getByRole('heading', { level: 2 })).toHaveText('Scores and stickiness');
   await button(course, 'Contents').click();
-  await page.goto('./#catalogue');
-  await page.getByLabel('Follow the lecture slides').check();
-  await page.goto('./#course');
-  await expect(course.locator('.course-row').nth(1)).toContainText('DRBD');
   await expect(button(course, /Move, ban and cleanup 2\/3/)).toBeVisible();
   await page.goto('./#course=glossary/split-brain');
   await expect(course.locator('dl [aria-current="true"]')).toBeInViewport();

@@ -660,23 +660,7 @@ parts:
         keywords: [crmsh, crm configure, apt, Ubuntu, SUSE, corosync-keygen, 데비안, 우분투]
         questions: [debian-alone, debian-stop]
         labs: [debian-crm]
-# The same chapters in the order of the lecture slides.
-slideParts:
-  - title: {ko: 고가용성이란, en: What high availability is}
-    chapters: [intro, drbd, stack, nines, spof]
-  - title: {ko: 실습 환경 만들기, en: Building the lab}
-    chapters: [ipmi, hypervisor, snapshot, net, hosts-ssh]
-  - title: {ko: 첫 클러스터, en: The first cluster}
-    ticket: [not-enabled, missing-authkey]
-    chapters: [first-cluster, nodes, iscsi-server, iscsi-client, multipath, token, fencing, gui]
-  - title: {ko: 클러스터 다루기, en: Working with the cluster}
-    ticket: [forgotten-ban, maintenance-mode, fence-password]
-    chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
-  - title: {ko: 서비스, en: Services}
-    ticket: [status-page-missing, export-clientspec, export-read-only]
-    newChapters: [own-agent]
-    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, storage-changes, drbd-cluster, ha-target, fence-levels, links, keepalived, outages, databases, replication, guests, own-agent, final, checklist, versions, debian]
-# The exercises of the slides' first edition. In their order, all other labs come after these.
+# The exercises of the slides' first edition.
 slideLabs: [building, cluster-lab, node-add-remove, iscsi, pcs-lab, acl, alert-smtp, booth, score, dr, lvm, nfs-vdo, apache, mysql, wordpress]
 # Those of the 2025 edition, with their pages in its PDF. That edition doesn't list a lab that is replaced.
 exercises2025:

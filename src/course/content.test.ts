@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { annotate } from './annotations';
 import { loadChapter, loadOutputs } from './chapters';
-import { ENTRIES, explainersOf, questionsOf, SLIDE_PARTS, TOPICS } from './contents';
+import { ENTRIES, explainersOf, questionsOf, TOPICS } from './contents';
 import { labelWidth, layoutDiagram } from './diagram-layout';
 import { GLOSSARY } from './glossary';
 import type { Note } from './schema';
@@ -14,10 +14,9 @@ const chapters = await Promise.all(
 );
 const idsOf = (items: readonly { id: string }[]) => items.map(({ id }) => id);
 
-test('both orders name every chapter once', () => {
+test('the contents name every chapter once', () => {
   const files = readdirSync('content/course/chapters').flatMap((file) => /^(\w.*)\.yaml$/.exec(file)?.[1] ?? []);
   expect(idsOf(ENTRIES).sort()).toEqual(files.sort());
-  expect(idsOf(SLIDE_PARTS.flatMap(({ chapters }) => chapters)).sort()).toEqual(files);
 });
 
 test('the contents name every question once, the 15 exercises, and the 48 chapters of the slides', () => {

@@ -188,7 +188,7 @@ const entry = z.strictObject({
   labs: names,
 });
 
-const part = {
+const part = z.strictObject({
   title: translated,
   ticket: names,
   /** The kinds of task that come before the last drill, to be solved without help. */
@@ -197,12 +197,12 @@ const part = {
   disasters: names,
   /** Chapters that this part lacked up to release 1.2. Whoever ended it by then needn't do them or their labs. */
   newChapters: names,
-};
+  chapters: z.array(entry),
+});
 
 export const contentsSchema = z.strictObject({
   topics: z.record(z.string(), translated),
-  parts: z.array(z.strictObject({ ...part, chapters: z.array(entry) })),
-  slideParts: z.array(z.strictObject({ ...part, chapters: z.array(z.string()) })),
+  parts: z.array(part),
   slideLabs: z.array(z.string()),
   exercises2025: z.array(z.strictObject({ page: z.int(), lab: z.string(), replaces: z.optional(z.string()) })),
 });

@@ -1,6 +1,5 @@
 import { labs } from 'virtual:labs';
 import { describe, expect, test } from 'vitest';
-import { ORDERS } from '../../src/course/contents';
 import { parseProgress } from '../../src/pages/student/course/progress';
 import { parseAttempts } from '../../src/pages/student/drills/attempts';
 import { chooseStep } from '../../src/pages/student/next/choose-step';
@@ -55,12 +54,18 @@ describe.each(UNITS)('$title', (unit) => {
   });
 });
 
-test.each(ORDERS)('in the %s order, a new chapter and its lab are optional only once their unit was ended', (order) => {
+test('progress that was stored in the order of the slides keeps its chapter and answers', () => {
+  const stored = { chapter: 'drbd', order: 'slides', cards: { forming: PASSED } };
+
+  expect(parseProgress(JSON.stringify(stored))).toMatchObject({ chapter: 'drbd', cards: { forming: PASSED } });
+});
+
+test('a new chapter and its lab are optional only once their unit was ended', () => {
   const services = UNITS.find(({ title }) => title === 'Services') ?? expect.unreachable();
 
   function requiredAfter(release: string): boolean[] {
     const record = recordAfter(services, services.drill, release);
-    const items = itemsOf({ ...record, progress: { ...record.progress, order } });
+    const items = itemsOf(record);
     return items.filter(({ key }) => key.endsWith(':own-agent')).map(({ isRequired }) => isRequired);
   }
 

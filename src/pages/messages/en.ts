@@ -49,6 +49,8 @@ export const en = {
     redo: 'Redo',
     redoWhat: (label: string) => `Redo: ${label}`,
     reset: 'Start over',
+    resetPartQuestion:
+      'All machines return to how they were when you began these slides or this exercise. Your earlier steps stay. You can undo this.',
     resetQuestion: 'All machines return to their initial state. You can undo this.',
   },
   faults: {
@@ -157,6 +159,7 @@ export const en = {
       'shared run': 'open a shared run',
       'heal all': 'clear all faults',
     },
+    carriedOn: 'The course goes on with the same machines.',
     prepared: 'The machines are ready.',
     unsaved: 'The page closed before saving was finished. Check that your last commands took effect.',
     reloaded: 'The page was reloaded.',

@@ -50,6 +50,8 @@ export const ko: Messages = {
     redo: '다시 실행',
     redoWhat: (label) => `다시 실행: ${label}`,
     reset: '처음부터 다시 시작',
+    resetPartQuestion:
+      '모든 머신이 이 슬라이드나 연습문제를 시작했을 때의 상태로 돌아갑니다. 앞 단계의 작업은 그대로 남습니다. 실행 취소로 되돌릴 수 있습니다.',
     resetQuestion: '모든 머신이 초기 상태로 돌아갑니다. 실행 취소로 되돌릴 수 있습니다.',
   },
   faults: {
@@ -157,6 +159,7 @@ export const ko: Messages = {
       'shared run': '공유된 실행 열기',
       'heal all': '모든 장애 해제',
     },
+    carriedOn: '같은 머신에서 과정을 이어 갑니다.',
     prepared: '머신 준비를 마쳤습니다.',
     unsaved: '저장을 마치기 전에 페이지가 닫혔습니다. 마지막 명령이 반영되었는지 확인하십시오.',
     reloaded: '페이지를 새로 고쳤습니다.',

@@ -1,4 +1,5 @@
 import { editionNamed } from '../../course/editions';
+import { partNamed } from '../../engine/steps/whereabouts';
 import { act, applyChosenTools, mayLeaveMachines, showError } from '../shared/state/actions';
 import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
@@ -113,6 +114,8 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   const student = address.get('student');
   if (student) (await import('./classroom/name')).useName.setState({ name: student });
   if (student && address.has('lab')) await (await import('./classroom/learner')).nameLearner(student);
+  if (lab && partNamed(latestView().labs, latestView().labId))
+    await (await import('./stepped/follow-link')).followPartLink(lab, student);
   if (lab || cluster) await applyChosenTools();
   if (address.has('lms')) await (await import('./classroom/lms-link')).joinLms();
   // Only now, because panels close when the lab or cluster changes.

@@ -27,7 +27,11 @@ const TEXTS = Object.entries(SOURCES).flatMap(([path, source]) => {
   return strings.filter((text) => !text.endsWith(':')).map((text) => ({ path, text }));
 });
 
-const textsWith = (pattern: RegExp) => TEXTS.filter(({ text }) => pattern.test(text));
+/** In a lab with steps, this is the name of a step's graded part, and not another name for a lab. */
+const EXERCISE = /exercise|연습문제/gi;
+
+const textsWith = (pattern: RegExp) =>
+  TEXTS.filter(({ path, text }) => pattern.test(path.startsWith('./stepped/') ? text.replace(EXERCISE, '') : text));
 
 test.each(Object.entries(RETIRED))("the learner's messages have one name for the %s", (name, retired) => {
   expect(textsWith(new RegExp(name))).not.toEqual([]);

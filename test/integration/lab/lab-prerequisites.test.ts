@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadChapter } from '../../../src/course/chapters';
-import { ENTRIES, PARTS, SLIDE_PARTS } from '../../../src/course/contents';
+import { ENTRIES, PARTS } from '../../../src/course/contents';
 import { PRACTICE } from '../../../src/course/practice';
 import type { Chapter } from '../../../src/course/schema';
 import { SHOP_LAB } from '../../../src/course/shop';
@@ -84,10 +84,8 @@ test.each([...labs, shop])('the commands that solve $lab are taught before it', 
   expect([...needed].filter((command) => !known.has(command))).toEqual([]);
 });
 
-const tickets = [PARTS, SLIDE_PARTS].flatMap((parts) =>
-  parts.flatMap(({ ticket }, at) =>
-    ticket.map((cause) => ({ cause, before: parts.slice(0, at + 1).flatMap(({ chapters }) => chapters) })),
-  ),
+const tickets = PARTS.flatMap(({ ticket }, at) =>
+  ticket.map((cause) => ({ cause, before: PARTS.slice(0, at + 1).flatMap(({ chapters }) => chapters) })),
 );
 
 test('every part of the course ends in a ticket, and no cause serves two of them', () => {

@@ -72,7 +72,7 @@ export const act = {
   openLab: async (lab: string, student?: string) => {
     if (!mayLeaveMachines()) return;
     revealLab();
-    await loadWorld(() => engine().ask('lab.open', { lab, student }).then(applyChosenTools));
+    await loadWorld(() => engine().ask('lab.open', { lab, student, avoidsCheckpoint: true }).then(applyChosenTools));
   },
   /** Opens a cluster that begins at the end of a chapter. */
   /** Opens a cluster that begins at the end of a chapter. By default it is named after that. */

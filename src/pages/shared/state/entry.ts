@@ -12,6 +12,7 @@ let unfinished = 0;
 let isUnsettled = false;
 let isNew = false;
 let isFile = false;
+let isCarried = false;
 let undone: string | null = null;
 let redone: string | null = null;
 
@@ -20,6 +21,9 @@ export const isNewWorld = (): boolean => isNew;
 
 /** Whether the latest entry opened a file, which may first have switched to the file's lab. */
 export const isFromFile = (): boolean => isFile;
+
+/** Whether the latest entry took the machines along to another part of a lab with steps. */
+export const isCarriedOn = (): boolean => isCarried;
 
 /** What the latest entry undid, if it was an undo. */
 export const undoneStep = (): string | null => undone;
@@ -39,7 +43,7 @@ export const redoStep = (): Promise<void> =>
 
 /** Runs `change`, which may replace the world any number of times. Entries may overlap, and then end together. */
 export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
-  if (unfinished++ === 0) [isNew, isFile, undone, redone] = [false, false, null, null];
+  if (unfinished++ === 0) [isNew, isFile, isCarried, undone, redone] = [false, false, false, null, null];
   sessionActions.beginEntry();
   try {
     return await change();
@@ -56,10 +60,14 @@ export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
 }
 
 /** An entry with a progress indicator. */
-export function prepareWorld<R>(change: () => Promise<R>, kind: 'new' | 'stored' | 'file' = 'new'): Promise<R> {
+export function prepareWorld<R>(
+  change: () => Promise<R>,
+  kind: 'new' | 'stored' | 'file' | 'carried' = 'new',
+): Promise<R> {
   return enterWorld(() => {
     isNew ||= kind === 'new';
     isFile ||= kind === 'file';
+    isCarried ||= kind === 'carried';
     sessionActions.beginPreparing();
     return change();
   });

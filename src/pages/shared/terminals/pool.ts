@@ -2,6 +2,7 @@ import type { IBuffer } from '@xterm/xterm';
 import { EMPTY_VIEW, type PublicView } from '../../../engine/view';
 import { provideTerminals } from '../state/actions';
 import { FIRST_TERMINAL } from '../state/engine';
+import { isCarriedOn } from '../state/entry';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { guardControlW } from './close-guard';
@@ -105,10 +106,17 @@ export function wipeScreens(isWiped: (lab: string | null) => boolean): void {
   for (const lab of new Set(screens.labs())) if (isWiped(lab)) screens.clear(lab);
 }
 
+function copyScreens(from: string | null, to: string | null): void {
+  screens.clear(to);
+  for (const [terminal, screen] of Object.entries(screens.allOf(from ?? ''))) screens.save(to, terminal, screen);
+}
+
 function prepareScreens(view: PublicView, left: PublicView): void {
   const owner = screenOwner(view);
   if (left === EMPTY_VIEW) screens.adopt(owner, Object.keys(view.machines));
   if (areScreensStale) screens.clear(owner);
+  // For the terminals that haven't been shown since the page was loaded.
+  if (isCarriedOn() && owner !== screenOwner(left)) copyScreens(screenOwner(left), owner);
   for (const terminal of terminals.values()) {
     if (areScreensStale) terminal.discardScreen((lab) => lab === owner);
     if (owner !== screenOwner(left)) terminal.hasUserInput = false;

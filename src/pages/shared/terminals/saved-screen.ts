@@ -62,15 +62,22 @@ export class SavedScreen {
     return this.#lab === lab && this.#activity === activity;
   }
 
-  /** Shows the screen of `lab`, followed by a note. In a replaced world, another activity's screen begins empty. */
-  show(lab: string | null, activity: string | null, { replaced: note, returned, reloaded }: SessionNotes): void {
+  /** Shows the screen of `lab`, followed by a note. In a replaced world, another activity's screen begins empty, unless it `goesOn`. */
+  show(
+    lab: string | null,
+    activity: string | null,
+    { replaced: note, returned, reloaded }: SessionNotes,
+    goesOn = false,
+  ): void {
     const left = this.#lab;
     // The studio's and embedded clusters have no id.
     const isOtherCluster = lab === null && left === null && activity !== this.#activity;
     this.#lab = lab;
     this.#activity = activity;
     const added = screens.takeAdded(lab, this.#machine);
-    if (left === lab && !isOtherCluster && !added) {
+    const isCarried = goesOn && left !== undefined && left !== lab;
+    if (isCarried) this.#xterm.write('', () => this.#save(left));
+    if (isCarried || (left === lab && !isOtherCluster && !added)) {
       if (note !== null) this.#xterm.write(noteLine(note));
       return;
     }

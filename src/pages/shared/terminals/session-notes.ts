@@ -1,5 +1,5 @@
 import { getMessages } from '../../messages';
-import { isNewWorld, redoneStep, undoneStep } from '../state/entry';
+import { isCarriedOn, isNewWorld, redoneStep, undoneStep } from '../state/entry';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { stepName } from '../state/step-name';
@@ -16,6 +16,8 @@ export interface SessionNotes {
 
 function replacementNote(isInLab: boolean): string {
   const t = getMessages().terminal;
+  if (isCarriedOn()) return t.carriedOn;
+
   const step = undoneStep() ?? redoneStep();
   if (step === null) return isNewWorld() ? t.prepared : isInLab ? t.replaced : t.clusterReplaced;
   // A command may hold line ends and escape sequences, which must not reach the screen.

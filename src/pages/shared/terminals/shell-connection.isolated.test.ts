@@ -11,7 +11,7 @@ vi.mock('../state/engine', () => ({
   FIRST_TERMINAL: { id: 1 },
   engine: () => ({ listen: listeners.add.bind(listeners), tell: () => {} }),
 }));
-vi.mock('../state/entry', () => ({ isFromFile: () => false }));
+vi.mock('../state/entry', () => ({ isFromFile: () => false, isCarriedOn: () => false }));
 vi.mock('../state/session', () => ({ useSession: { getState: () => session } }));
 vi.mock('../state/settings', () => ({}));
 vi.mock('../state/activity', () => ({ onActivityEnd: () => {} }));

@@ -5,7 +5,7 @@ import type { TerminalReader } from '../../../shell/terminal';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
-import { isFromFile } from '../state/entry';
+import { isCarriedOn, isFromFile } from '../state/entry';
 import { useSession } from '../state/session';
 import { OutputPacer } from './output-pacer';
 import { noteLine, SavedScreen } from './saved-screen';
@@ -132,7 +132,7 @@ export class ShellConnection {
     const isReplaced = this.#isReplaced || (this.#isReplacedUnseen && this.screen.isOf(owner, activity));
     this.#isReplaced = false;
     this.#isReplacedUnseen = false;
-    this.screen.show(owner, activity, sessionNotes(isReplaced, this.isRunning));
+    this.screen.show(owner, activity, sessionNotes(isReplaced, this.isRunning), isCarriedOn());
   }
 
   async #open(): Promise<void> {

@@ -9,6 +9,7 @@ import { sessionActions, useSession } from '../../shared/state/session';
 import { chooseTools } from '../../shared/state/tool-choice';
 import { ToolSwitch } from '../../shared/tools/ToolSwitch';
 import { Dialog } from '../../shared/ui/Dialog';
+import { usePart } from '../stepped/use-part';
 
 /** Asks for confirmation before the lab is reset, and with which tool set it begins again. */
 export function ResetDialog() {
@@ -18,6 +19,8 @@ export function ResetDialog() {
     ({ view: { world, labs, labId } }) =>
       !world.startsWith(REHEARSAL_PREFIX) && labs.find(({ id }) => id === labId)?.tools === undefined,
   );
+  // Such a part begins on machines that have their tools already.
+  const isLaterPart = (usePart()?.position ?? 0) > 0;
   const [tools, setTools] = useState(inUse);
   const reset = () => {
     closeConfirmation();
@@ -27,8 +30,8 @@ export function ResetDialog() {
   };
   return (
     <Dialog title={t.undo.reset} close={closeConfirmation}>
-      <p>{t.undo.resetQuestion}</p>
-      {hasChoice && <ToolSwitch value={tools} choose={setTools} />}
+      <p>{isLaterPart ? t.undo.resetPartQuestion : t.undo.resetQuestion}</p>
+      {hasChoice && !isLaterPart && <ToolSwitch value={tools} choose={setTools} />}
       <div className="dialog-buttons">
         <button type="button" className="button" data-autofocus onClick={closeConfirmation}>
           {t.app.cancel}

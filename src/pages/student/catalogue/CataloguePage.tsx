@@ -17,6 +17,7 @@ import { MergeReport } from '../portfolio/MergeReport';
 import { WorkButtons } from '../portfolio/WorkButtons';
 import { SkillList } from '../skills/SkillList';
 import { useRecord } from '../skills/use-record';
+import { WholeCourseCard } from '../stepped/WholeCourseCard';
 import { CourseSettings } from './CourseSettings';
 import { ExerciseIndex } from './ExerciseIndex';
 import { catalogueMessages } from './messages';
@@ -41,7 +42,7 @@ export default function CataloguePage() {
   const { marks, progress } = record;
   const units = unitsOf(record, labs);
   const { done, of } = tally(units.flatMap(countedItems));
-  const imported = labs.filter(({ id }) => !isReplaced(marks, id) && !isOfCourse(id));
+  const imported = labs.filter(({ id, part }) => !part && !isReplaced(marks, id) && !isOfCourse(id));
 
   const showBackup = () => {
     backup.current?.scrollIntoView();
@@ -59,6 +60,7 @@ export default function CataloguePage() {
       </div>
       <MergeReport />
       <NextStep />
+      <WholeCourseCard about="student" />
       <div className="catalogue-options">
         <button type="button" className="quiet-button" onClick={showBackup}>
           {t.toProgress}

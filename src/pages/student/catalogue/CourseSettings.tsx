@@ -1,13 +1,13 @@
 import { useMessages } from '../../messages';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
-import { recordEdition, recordOrder, useProgress } from '../course/progress';
+import { recordEdition, useProgress } from '../course/progress';
 import { EditionSwitch } from './EditionSwitch';
 import { catalogueMessages } from './messages';
 
 /** The choices that make the course match a lecture. */
 export function CourseSettings() {
   const t = useMessages(catalogueMessages);
-  const { edition, order } = useProgress();
+  const { edition } = useProgress();
 
   return (
     <section>
@@ -15,14 +15,6 @@ export function CourseSettings() {
       <div className="catalogue-options">
         <ToolChoice />
         <EditionSwitch value={edition} choose={recordEdition} />
-        <label>
-          <input
-            type="checkbox"
-            checked={order === 'slides'}
-            onChange={({ target }) => recordOrder(target.checked ? 'slides' : 'learning')}
-          />
-          {t.slideOrder}
-        </label>
       </div>
     </section>
   );

@@ -1,5 +1,5 @@
 import { EXERCISES_2025 } from '../../../course/contents';
-import { entryOf } from '../../../kernel/records';
+import { courseMarkOf } from '../../../course/lab-mark';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
@@ -19,7 +19,7 @@ export function ExerciseIndex() {
       <ul>
         {EXERCISES_2025.map(({ page, lab: id }) => {
           const lab = labs.find((each) => each.id === id);
-          return lab && <LabRow key={id} lab={lab} page={page} mark={entryOf(marks, id)} language={language} />;
+          return lab && <LabRow key={id} lab={lab} page={page} mark={courseMarkOf(marks, id)} language={language} />;
         })}
       </ul>
     </details>

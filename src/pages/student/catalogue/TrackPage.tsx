@@ -1,6 +1,6 @@
 import { ENTRIES } from '../../../course/contents';
+import { courseMarkOf } from '../../../course/lab-mark';
 import { TRACK, TRACK_INTRODUCTION } from '../../../course/track';
-import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
@@ -23,7 +23,7 @@ export default function TrackPage() {
     labs: stage.labs.flatMap((id) => labs.filter((lab) => lab.id === id)),
   }));
   const all = stages.flatMap((stage) => stage.labs);
-  const open = all.filter(({ id }) => !entryOf(marks, id)?.done);
+  const open = all.filter(({ id }) => !courseMarkOf(marks, id)?.done);
   const [next] = open;
   const done = all.length - open.length;
   return (
@@ -58,7 +58,7 @@ export default function TrackPage() {
               <LabRow
                 key={lab.id}
                 lab={lab}
-                mark={entryOf(marks, lab.id)}
+                mark={courseMarkOf(marks, lab.id)}
                 language={language}
                 isCurrent={lab === next}
               />

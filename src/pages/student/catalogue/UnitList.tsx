@@ -1,4 +1,4 @@
-import { entryOf } from '../../../kernel/records';
+import { courseMarkOf } from '../../../course/lab-mark';
 import type { Language } from '../../../text/translated';
 import { tileMessages } from '../../shared/tiles/messages';
 import type { Item } from '../path/items';
@@ -42,7 +42,7 @@ export function UnitList({ units, record: { marks, progress }, next, isUnfolded,
   const rowOf = (item: Item) => {
     const common = { language, isCurrent: item.key === next, isSkipped: progress.skipped?.includes(item.key) };
     if (item.kind === 'lab')
-      return <LabRow key={item.key} {...common} lab={item.lab} mark={entryOf(marks, item.lab.id)} />;
+      return <LabRow key={item.key} {...common} lab={item.lab} mark={courseMarkOf(marks, item.lab.id)} />;
 
     return (
       <Row

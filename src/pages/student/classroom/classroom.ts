@@ -4,6 +4,7 @@ import { browserStorage } from '../../shared/state/browser-storage';
 import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
 import { isImported } from '../lab/import-state';
+import { useIsSlides } from '../stepped/use-part';
 
 /** The key of a task or exam that no instructor has named. */
 const DRAWN_FOR_PRACTICE = /^(task-.+-\d+|exam(-\d+){3}-\w+)@/;
@@ -26,7 +27,8 @@ export function useMayHandIn(): boolean {
     ({ view: { lab } }) => isImported(lab?.id) && !lab?.isDrill && !(lab?.hasTasks && DRAWN_FOR_PRACTICE.test(lab.id)),
   );
   const { offersCopies } = usePolicy();
-  return (useClassroom() || isHandedOut) && offersCopies;
+  const isSlides = useIsSlides();
+  return (useClassroom() || isHandedOut) && offersCopies && !isSlides;
 }
 
 export function enterClassroom(): void {

@@ -1,5 +1,6 @@
 import { blocksOf } from '../../../course/blocks';
 import { labsOf, questionsOf } from '../../../course/contents';
+import { courseMarkOf } from '../../../course/lab-mark';
 import type { CommandQuestion, Entry } from '../../../course/schema';
 import { TRACK_INTRODUCTION } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
@@ -88,7 +89,7 @@ function LabRow({ id }: { id: string }) {
   const t = useMessages(courseMessages);
   const translate = useTranslate();
   const lab = useSession(({ view }) => view.labs.find((each) => each.id === id));
-  const mark = useSession(({ view }) => entryOf(view.marks, id));
+  const mark = useSession(({ view }) => courseMarkOf(view.marks, id));
   return (
     <button type="button" className="course-row" data-lab={id} onClick={() => navigate(`#lab=${id}`)}>
       <span>{lab ? translate(lab.title) : id}</span>

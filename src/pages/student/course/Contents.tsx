@@ -1,4 +1,4 @@
-import { partsOf } from '../../../course/contents';
+import { ENTRIES, PARTS } from '../../../course/contents';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { NextStep } from '../next/NextStep';
@@ -13,12 +13,10 @@ export function Contents() {
   const translate = useTranslate();
   const progress = useProgress();
   const marks = useSession((session) => session.view.marks);
-  const parts = partsOf(progress.order);
-  const entries = parts.flatMap(({ chapters }) => chapters);
   return (
     <WithMarks>
       <NextStep />
-      {parts.map(({ title, chapters }) => (
+      {PARTS.map(({ title, chapters }) => (
         <section key={title.en}>
           <h3>{translate(title)}</h3>
           {chapters.map((entry) => {
@@ -32,7 +30,7 @@ export function Contents() {
                 onClick={() => goTo(entry)}
               >
                 <span>
-                  {entries.indexOf(entry) + 1}. {translate(entry.title)}
+                  {ENTRIES.indexOf(entry) + 1}. {translate(entry.title)}
                 </span>
                 <small className={done === of ? 'is-good' : 'course-note'}>
                   {done === of && '✓ '}

@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
-import { ORDERS } from '../../../course/contents';
 import { COURSE_EDITIONS, type CourseEdition } from '../../../course/editions';
 import { entryOf, setEntry } from '../../../kernel/records';
 import { browserStorage } from '../../shared/state/browser-storage';
@@ -21,7 +20,6 @@ const schema = z.object({
   cards: byQuestion(cardSchema),
   /** Whether the most recent predictions and answers were correct. */
   marks: byQuestion(z.array(z.boolean())),
-  order: z.catch(z.enum(ORDERS), 'learning'),
   edition: z.catch(z.optional(z.literal(COURSE_EDITIONS)), undefined),
   /**
    * The explainers that had been passed when they were the only questions, before release 0.4.0. A chapter that was
@@ -42,7 +40,6 @@ const NONE: Progress = {
   chapter: null,
   cards: {},
   marks: {},
-  order: 'learning',
   passedEarlier: [],
   passedBeforeNew: [],
 };
@@ -102,7 +99,6 @@ export function recordChapter(chapter: string): void {
   save(chapter === useProgress.getState().chapter ? {} : { chapter, recent: undefined });
 }
 
-export const recordOrder = (order: Progress['order']) => save({ order });
 export const recordEdition = (edition: CourseEdition) => save({ edition });
 export const clearProgress = () => save({ ...NONE, skipped: undefined, recent: undefined });
 
@@ -118,10 +114,9 @@ export function mergeProgress(ours: Progress, theirs: Progress): Progress {
     if (isFurther) setEntry(marks, id, entryOf(theirs.marks, id));
   }
   const union = (a: string[] = [], b: string[] = []) => [...new Set([...a, ...b])];
-  const { chapter, order, recent } = ours.chapter === null && theirs.chapter !== null ? theirs : ours;
+  const { chapter, recent } = ours.chapter === null && theirs.chapter !== null ? theirs : ours;
   return {
     chapter,
-    order,
     recent,
     skipped: theirs.skipped ? union(ours.skipped, theirs.skipped) : ours.skipped,
     edition: ours.edition ?? theirs.edition,

@@ -1,4 +1,5 @@
 import { ENTRIES, labsOf, questionsOf } from '../../../course/contents';
+import { courseMarkOf } from '../../../course/lab-mark';
 import type { Entry } from '../../../course/schema';
 import type { Marks } from '../../../engine/persistence/marks';
 import { entryOf } from '../../../kernel/records';
@@ -24,7 +25,7 @@ function countedQuestions(entry: Entry, progress: Progress): string[] {
 export function completion(entries: readonly Entry[], progress: Progress, marks: Marks): { done: number; of: number } {
   const tasks = entries.flatMap((entry) => [
     ...countedQuestions(entry, progress).map((id) => isCompleted(entry, id, progress)),
-    ...labsOf(entry, progress.edition).map((id) => entryOf(marks, id)?.done),
+    ...labsOf(entry, progress.edition).map((id) => courseMarkOf(marks, id)?.done),
   ]);
   return { done: tasks.filter(Boolean).length, of: tasks.length };
 }

@@ -2,6 +2,7 @@ import type { PublicView } from '../../../engine/view';
 import { entryOf } from '../../../kernel/records';
 import { onActivityEnd } from '../../shared/state/activity';
 import { FIRST_TERMINAL } from '../../shared/state/engine';
+import { isCarriedOn } from '../../shared/state/entry';
 import { sessionActions, useSession } from '../../shared/state/session';
 import { terminalOf } from '../../shared/terminals/pool';
 import { isBrowserInFront } from './layout';
@@ -19,11 +20,11 @@ export function firstMachineOf({ lab, machines }: PublicView): string | undefine
   return (known.find(({ kind, power }) => kind === 'guest' && power === 'running') ?? first)?.name;
 }
 
-/** Opens each new activity on its own first machine. The focus follows only if a terminal had it. */
+/** Opens each activity with other machines on its own first one. The focus follows only if a terminal had it. */
 export function startOnFirstMachine(): void {
   let isDue = false;
   onActivityEnd(() => {
-    isDue = true;
+    isDue = !isCarriedOn();
   });
   useSession.subscribe(({ entering, view }) => {
     if (!isDue || entering) return;

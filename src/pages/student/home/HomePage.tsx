@@ -1,7 +1,9 @@
 import { lazy, Suspense } from 'react';
+import { WHOLE_COURSE } from '../../../course/whole-course';
 import { useMessages } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { NextStep } from '../next/NextStep';
+import { entryMessages } from '../stepped/entry-messages';
 import { SyllabusLink } from '../syllabus/SyllabusLink';
 import { useSyllabus } from '../syllabus/state';
 import { Experiment } from './Experiment';
@@ -26,6 +28,7 @@ export default function HomePage() {
 
 function Welcome() {
   const t = useMessages(homeMessages);
+  const { link } = useMessages(entryMessages);
   const shop = useShopMark();
   const isReturning = useIsReturning() || shop?.tiles !== undefined;
 
@@ -36,14 +39,17 @@ function Welcome() {
           <h1>{isReturning ? t.welcomeBack : t.headline}</h1>
           {!isReturning && <p>{t.sentence}</p>}
         </div>
-        {/* A newcomer needn't wait for the engine and the course to find that nothing has been done. */}
-        {isReturning ? (
-          <NextStep />
-        ) : (
-          <a className="button primary large" href="#lab=first-cluster">
-            {t.build}
-          </a>
-        )}
+        <div className={styles.ways}>
+          {/* A newcomer needn't wait for the engine and the course to find that nothing has been done. */}
+          {isReturning ? (
+            <NextStep />
+          ) : (
+            <a className="button primary large" href="#lab=first-cluster">
+              {t.build}
+            </a>
+          )}
+          <a href={`#lab=${WHOLE_COURSE}`}>{link}</a>
+        </div>
       </div>
       <PanelBoundary>
         <Suspense fallback={<span className="spinner site-waiting" role="status" aria-label={t.loading} />}>

@@ -2,6 +2,7 @@ import type { LabView } from '../../../engine/view';
 import { awaitsGrading, shownVerdicts } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
+import { useIsSlides } from '../stepped/use-part';
 import { isScoreKnown, progressOf } from './goal-state';
 import { labMessages } from './messages';
 
@@ -9,10 +10,11 @@ import { labMessages } from './messages';
 export function GoalCount({ lab }: { lab: LabView }) {
   const { progress } = useMessages().lab;
   const t = useMessages(labMessages);
+  const isSlides = useIsSlides();
   if (awaitsGrading(lab)) return <span className="goals-count">{t.notGraded}</span>;
 
   const { met, of } = progressOf(lab);
-  const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
+  const hasPoints = !isSlides && (isScored(lab.goals) || Boolean(lab.trials?.length));
   const score = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
   const counts = [...(lab.isDrill || lab.hasTasks ? [] : [progress(met, of)]), ...(hasPoints ? [t.points(score)] : [])];
 

@@ -2,6 +2,7 @@ import { lazy, Suspense, useEffect, useLayoutEffect, useRef } from 'react';
 import type { LabView } from '../../../engine/view';
 import { useSession } from '../../shared/state/session';
 import { Standing } from '../classroom/Standing';
+import { useIsSlides } from '../stepped/use-part';
 import { useResumedSettling } from './exam';
 import { mayHaveResult } from './goal-state';
 import { LabText } from './LabText';
@@ -28,8 +29,9 @@ function useFocusOnSwitch(showsResult: boolean): void {
 export function Lab({ lab }: { lab: LabView }) {
   const hasTested = useSession(({ exam }) => exam !== null);
   const showsResult = useShowsResult();
+  const isSlides = useIsSlides();
 
-  const needsResult = lab.isOver || hasTested || mayHaveResult(lab);
+  const needsResult = !isSlides && (lab.isOver || hasTested || mayHaveResult(lab));
   useEffect(() => {
     if (!needsResult) announceResult(undefined);
   }, [needsResult]);

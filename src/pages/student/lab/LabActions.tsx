@@ -5,6 +5,8 @@ import { scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
+import { GoOnSlot } from '../stepped/slots';
+import { useIsSlides } from '../stepped/use-part';
 import { startExam } from './exam';
 import { isChecking, standingVerdicts } from './goal-state';
 import { labMessages } from './messages';
@@ -28,6 +30,8 @@ export function LabActions({ lab, isUnderWay = false }: Props) {
   const { isSealed } = usePolicy();
   const hasResult = useResultView(({ isAvailable }) => isAvailable);
   const isRunning = useSession(({ exam }) => exam?.state === 'running');
+  const isSlides = useIsSlides();
+  if (isSlides) return !isUnderWay && <GoOnSlot />;
 
   const isGraded = !awaitsGrading(lab);
   const isInReach = !isUnderWay || lab.exam !== null || scoreOf(lab.goals, shownVerdicts(lab)).passed;

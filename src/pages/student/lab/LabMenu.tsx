@@ -1,6 +1,7 @@
 import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
 import { sittingOf } from '../../../lab/format/sitting-key';
+import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -25,14 +26,14 @@ function pickLab(source: 'zip' | 'folder'): void {
 }
 
 /** The open lab's title, which opens a menu: the catalogue, the mode, unfinished labs and imported ones. */
-export function LabMenu() {
+export function LabMenu({ courseTitle }: { courseTitle?: Translated }) {
   const t = useMessages().lab;
   const panelText = useMessages(labMessages);
   const translate = useTranslate();
   const open = useSession((session) => session.view.lab?.id);
   const marks = useMarks();
   const labs = useSession((session) => session.view.labs).filter(
-    ({ id }) => id === open || !(isReplaced(marks, id) || sittingOf(id)),
+    ({ id, part }) => !part && (id === open || !(isReplaced(marks, id) || sittingOf(id))),
   );
 
   const nameOf = ({ id, title }: LabSummary) =>
@@ -78,7 +79,7 @@ export function LabMenu() {
     ];
   };
   const summary = labs.find(({ id }) => id === open);
-  const title = summary ? titleOf(summary) : t.choose;
+  const title = summary ? titleOf(summary) : courseTitle ? translate(courseTitle) : t.choose;
   return (
     <MenuButton label={title} className="lab-title" title={t.choose} items={items}>
       <span className="lab-title-text">{title}</span>

@@ -3,6 +3,7 @@ import type { LabView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
+import { usePart } from '../stepped/use-part';
 import { isImported, useImportState } from './import-state';
 import { Lab } from './Lab';
 import { LabMenu } from './LabMenu';
@@ -14,6 +15,7 @@ import './column.css';
 import './goal-rows.css';
 import './lab-column.css';
 
+const PartPanel = lazy(() => import('../stepped/PartPanel'));
 const ShopPanel = lazy(() => import('../shop/ShopPanel'));
 const DrillActions = lazy(() => import('../drills/DrillActions'));
 const TaskActions = lazy(() => import('../tasks/TaskActions'));
@@ -25,6 +27,20 @@ export function LabPanel() {
   const t = useMessages().lab;
   const lab = useSession((session) => session.view.lab);
   const { kind, timekeeper } = usePolicy();
+  const part = usePart();
+  const content = lab ? <OpenLab key={lab.id} lab={lab} /> : <NoLab />;
+
+  if (part)
+    return (
+      <section className="lab-panel" aria-label={t.title}>
+        <Suspense>
+          <PartPanel key={part.id} part={part}>
+            {content}
+          </PartPanel>
+        </Suspense>
+      </section>
+    );
+
   return (
     <section className="lab-panel" aria-label={t.title}>
       <header className="lab-header">
@@ -35,7 +51,7 @@ export function LabPanel() {
         <Suspense>{lab && kind === 'drill' && <DrillActions key={lab.id} lab={lab} />}</Suspense>
         <Suspense>{lab && kind === 'task' && <TaskActions key={lab.id} lab={lab} />}</Suspense>
       </header>
-      {lab ? <OpenLab key={lab.id} lab={lab} /> : <NoLab />}
+      {content}
     </section>
   );
 }

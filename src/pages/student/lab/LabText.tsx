@@ -4,6 +4,7 @@ import type { LabView } from '../../../engine/view';
 import { useMessages } from '../../messages';
 import type { Section } from '../../shared/markdown/blocks';
 import { usePolicy } from '../../shared/state/policy';
+import { usePart } from '../stepped/use-part';
 import { foldAppendix } from '../tasks/fold-appendix';
 import { Handouts } from './Handouts';
 import { LabScroll } from './LabScroll';
@@ -28,10 +29,11 @@ const SittingIntro = lazy(() => import('../classroom/sittings/SittingIntro'));
 function useSections(lab: LabView): readonly Section[] | null {
   const text = useLabText(lab);
   const title = useLabTitle(lab.id);
+  const hasOwnHeading = usePart() !== undefined || lab.isDrill;
 
   // The header has the title. A ticket's heading only says the same in its reporter's words.
   return (
-    text && withoutTitle(lab.hasTasks || lab.isDrill ? text.map(foldAppendix) : text, lab.isDrill ? undefined : title)
+    text && withoutTitle(lab.hasTasks || lab.isDrill ? text.map(foldAppendix) : text, hasOwnHeading ? undefined : title)
   );
 }
 
@@ -40,9 +42,10 @@ export function LabText({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
   const policy = usePolicy();
   const sections = useSections(lab);
+  const part = usePart();
 
-  // An exam's tasks and a challenge may be done in any order.
-  const isGuided = useMode(lab) === 'guided' && !lab.gradeAfterRestart && !lab.isDrill;
+  // An exam's tasks, a challenge and a step's exercise may be done in any order.
+  const isGuided = useMode(lab) === 'guided' && !lab.gradeAfterRestart && !lab.isDrill && part?.kind !== 'exercise';
   const plan = sections && isGuided ? planOf(sections, lab.goals) : null;
   const [position, setStep] = usePosition(plan, lab);
   const [isWhole, setWhole] = useKeptState(`${lab.id} whole text`, false);
@@ -51,7 +54,8 @@ export function LabText({ lab }: { lab: LabView }) {
 
   // A trial's title can give away a drill's fault, or the outcome of an earlier step.
   const isAtEnd = played ? position.open === played.steps.length - 1 : sections !== null;
-  const trials = isAtEnd && !lab.isDrill && !lab.gradeAfterRestart ? (lab.trials ?? []) : [];
+  const hasRules = isAtEnd && part?.kind !== 'slides';
+  const trials = hasRules && !lab.isDrill && !lab.gradeAfterRestart ? (lab.trials ?? []) : [];
 
   const openStep = (step: number) => {
     setWhole(false);

@@ -2,6 +2,7 @@ import type { LabView } from '../../../engine/view';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import type { Block, Section } from '../../shared/markdown/blocks';
+import { PartLinksSlot } from '../stepped/slots';
 import { Goals } from './Goals';
 import { LabActions } from './LabActions';
 import { labMessages } from './messages';
@@ -56,6 +57,7 @@ export function TextFooter({ lab, sections, skipped }: Props) {
     <footer className="lab-footer">
       <Goals lab={lab} goals={goals} relevant={goals} skipped={skipped} showsCount hasRoom={hasRoom} />
       <div className="lab-actions">
+        <PartLinksSlot />
         {goals.length < listed.length && (
           <button type="button" className="quiet-button" onClick={reveal}>
             {t.revealGoals}

@@ -32,7 +32,6 @@ const STORED: Readonly<Record<string, string>> = {
     chapter: 'lvm',
     cards: { forming: { streak: 1, due: 5, turn: 1, passed: true } },
     marks: { forming: [true] },
-    order: 'learning',
     passedEarlier: [],
     passedBeforeNew: [],
   }),

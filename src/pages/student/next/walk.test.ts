@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { labs } from 'virtual:labs';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { loadChapter } from '../../../course/chapters';
-import { ENTRIES, labsOf, type Order, PARTS, questionsOf } from '../../../course/contents';
+import { ENTRIES, labsOf, PARTS, questionsOf } from '../../../course/contents';
 import { COURSE_EDITIONS, type CourseEdition } from '../../../course/editions';
 import type { Entry } from '../../../course/schema';
 import { drawn } from '../../../drills/site';
@@ -24,7 +23,6 @@ const DONE = { met: 2, of: 2, done: true, examPassed: true };
 
 interface Habits {
   readonly edition: CourseEdition;
-  readonly order?: Order;
   readonly seed?: number;
   /** Percentages of all turns. */
   readonly fails?: number;
@@ -43,7 +41,7 @@ afterEach(() => {
 });
 
 /** Plays a learner to the end of the course, storing what the pages store. */
-function walk({ edition, order = 'learning', seed = 0, fails = 0, skips = 0, jumps = 0 }: Habits): Turn[] {
+function walk({ edition, seed = 0, fails = 0, skips = 0, jumps = 0 }: Habits): Turn[] {
   const marks: Record<string, Mark> = {};
   const attempts: Attempt[] = [];
   const tasks: TaskAttempt[] = [];
@@ -88,7 +86,7 @@ function walk({ edition, order = 'learning', seed = 0, fails = 0, skips = 0, jum
 
   vi.useFakeTimers({ now: 0, toFake: ['Date'] });
   while (turns.length < STEPS_MAX) {
-    const record = { progress: { ...useProgress.getState(), edition, order }, marks, attempts, tasks, predictions: [] };
+    const record = { progress: { ...useProgress.getState(), edition }, marks, attempts, tasks, predictions: [] };
     const step = chooseStep(record, { labs, now: Date.now() });
     if (!step) return turns;
 
@@ -182,18 +180,17 @@ describe.each(COURSE_EDITIONS)('the edition of %i', (edition) => {
     },
   );
 
-  test.each([
-    { seed: 1, order: 'learning' },
-    { seed: 2, order: 'learning' },
-    { seed: 3, order: 'slides' },
-  ] as const)('jumps and skips lose nothing, and bring no task before its lesson (seed $seed)', (habits) => {
-    const turns = walk({ ...habits, edition, fails: 25, skips: 15, jumps: 15 });
+  test.each([{ seed: 1 }, { seed: 2 }, { seed: 3 }])(
+    'jumps and skips lose nothing, and bring no task before its lesson (seed $seed)',
+    (habits) => {
+      const turns = walk({ ...habits, edition, fails: 25, skips: 15, jumps: 15 });
 
-    expect(new Set(chaptersIn(turns)).size).toBe(ENTRIES.length);
-    expect(new Set(labsIn(turns))).toEqual(new Set(allLabs));
-    expect(offeredEarly(turns).filter((target) => 'choices' in target)).toEqual([]);
-    expect(offeredTwice(turns)).toEqual([]);
-  });
+      expect(new Set(chaptersIn(turns)).size).toBe(ENTRIES.length);
+      expect(new Set(labsIn(turns))).toEqual(new Set(allLabs));
+      expect(offeredEarly(turns).filter((target) => 'choices' in target)).toEqual([]);
+      expect(offeredTwice(turns)).toEqual([]);
+    },
+  );
 });
 
 test('within an hour, a newcomer has finished the chapter in which they cause a split brain and prevent it', () => {
@@ -217,12 +214,4 @@ test('whoever fails everything gets every task of the course twice in a row', ()
 
   expect(tasks.length).toBeGreaterThan(30);
   expect(tasks.map((key) => keys[keys.indexOf(key) + 1])).toEqual(tasks.map((key) => `again:${key}:1`));
-});
-
-test("the slides' order leads through their fifteen exercises in turn", () => {
-  const numbers = labsIn(walk({ edition: 2023, order: 'slides' })).flatMap(
-    (id) => /^exercise: ex(\d+)/m.exec(readFileSync(`labs/${id}/lab.yaml`, 'utf8'))?.[1] ?? [],
-  );
-
-  expect(numbers.map(Number)).toEqual([...Array(15).keys()]);
 });

@@ -1,3 +1,4 @@
+import { steppedLabs } from 'virtual:labs';
 import { loadChapter } from '../../../course/chapters';
 import { ENTRIES, TOPICS } from '../../../course/contents';
 import { GLOSSARY } from '../../../course/glossary';
@@ -39,12 +40,19 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
     detail: definition,
     run: link(`#course=glossary/${id}`),
   }));
-  const labItems = labs.map(({ id, title }) => ({
+  const separateLabs = labs.filter(({ part }) => !part);
+  const labItems = separateLabs.map(({ id, title }) => ({
     title,
     group: groupOf('lab'),
     // A lab is found by its chapter's keywords, but as one text, so that the chapter itself ranks higher.
     keywords: [id, ENTRIES.flatMap((entry) => (entry.labs.includes(id) ? entry.keywords : [])).join(',')],
     run: link(`#lab=${encodeURIComponent(id)}`),
+  }));
+  const courses = steppedLabs.map(({ id, title }) => ({
+    title,
+    group: groupOf('lab'),
+    keywords: [id, ...KEYWORDS.steppedLab],
+    run: link(`#lab=${id}`),
   }));
   const clusters = CLUSTER_IDS.map((id) => ({
     title: CLUSTERS[id].title,
@@ -69,7 +77,7 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
     group: groupOf('chapter'),
     run: link('#course=errata'),
   };
-  return [...terms, ...chapters, ...labItems, ...clusters, ...checkpoints, glossary, errata];
+  return [...terms, ...chapters, ...labItems, ...courses, ...clusters, ...checkpoints, glossary, errata];
 }
 
 const COMMANDS = [

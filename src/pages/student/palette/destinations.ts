@@ -41,7 +41,6 @@ export const DESTINATIONS: readonly Destination[] = [
   { title: titleOf('stress'), run: inWorkspace(() => openFaults('stress')) },
   ...(['hand-in', 'follow'] as const).map(panel),
   { title: PAGES.instructors.title, run: () => navigate('#instructors') },
-  { title: titleOf('checkpoints'), run: () => navigate('#sandbox&class') },
   { title: titleOf('classDrills'), run: () => navigate('#drill&class') },
   { title: PRESENTER_MODE, run: togglePresenting },
   // The single-file build has no other pages to link to.

@@ -4,7 +4,6 @@ const en = {
   destinations: {
     work: 'Save all my work, or open a backup',
     stress: 'Stress test',
-    checkpoints: 'Classroom checkpoints',
     classDrills: 'Drills for a class',
     studio: 'Studio: write a lab',
     class: 'Class: results, LMS, sheets',
@@ -27,7 +26,6 @@ const ko: typeof en = {
   destinations: {
     work: '내 작업 모두 저장, 백업 파일 열기',
     stress: '스트레스 테스트',
-    checkpoints: '수업 체크포인트',
     classDrills: '수업용 드릴',
     studio: '스튜디오: 실습 만들기',
     class: '수업: 결과, LMS, 실습지',
@@ -52,6 +50,14 @@ export const searchMessages: Catalog<typeof en> = { en, ko };
 /** Other words that find an item, whichever language is selected. */
 export const KEYWORDS = {
   help: ['help', '도움말'],
+  steppedLab: [
+    'follow the lecture slides',
+    'classroom checkpoints',
+    'catch up',
+    '강의 슬라이드 따라가기',
+    '수업 체크포인트',
+    '따라잡기',
+  ],
   language: { ko: ['Korean', 'language', '언어'], en: ['영어', 'language', '언어'] },
 };
 

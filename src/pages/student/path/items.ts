@@ -1,5 +1,7 @@
 /** The things to do in the built-in course, each with how far a learner has come in it. */
+
 import { ENTRIES, questionsOf } from '../../../course/contents';
+import { courseMarkOf } from '../../../course/lab-mark';
 import type { Practice } from '../../../course/practice';
 import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
@@ -96,7 +98,7 @@ export function chapterItem(entry: Entry, { progress }: LearnerRecord): Item {
 const lessonsOf = ({ id }: LabSummary) => ENTRIES.filter(({ labs }) => labs.includes(id));
 
 export function labItem(lab: LabSummary, { marks }: LearnerRecord): LabItem {
-  const mark = entryOf(marks, lab.id);
+  const mark = courseMarkOf(marks, lab.id);
   const isDone = mark?.done === true;
   const isExamOver = mark?.sittings !== undefined && !Object.values(mark.examEnds ?? {}).some(Boolean);
 

@@ -3,7 +3,7 @@ import { labs } from 'virtual:labs';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { ENTRIES, EXERCISES_2025, labsOf, ORDERS, PARTS, questionsOf } from '../../../course/contents';
+import { ENTRIES, EXERCISES_2025, labsOf, PARTS, questionsOf } from '../../../course/contents';
 import { PRACTICE } from '../../../course/practice';
 import type { Entry } from '../../../course/schema';
 import { SHOP_LAB } from '../../../course/shop';
@@ -127,18 +127,11 @@ describe('the course page', () => {
   test('does not count a drill on another subject', () => {
     expect(page(afterTwoUnits([drill('forgotten-ban', 'solved')])).current).toContain('min drill');
   });
-
-  test('lists every chapter and lab in the order of the slides too', () => {
-    const items = unitsOf(learner([], [], { order: 'slides' }), labs).flatMap((unit) => unit.items);
-    expect(items.filter(({ kind }) => kind !== 'drill' && kind !== 'shop')).toHaveLength(
-      ENTRIES.length + FIRST_EDITION_LABS.length,
-    );
-  });
 });
 
-describe.each(ORDERS)('the editions in the %s order', (order) => {
+describe('the editions', () => {
   const labsIn = (edition?: number) =>
-    unitsOf(learner(['acl', 'apache'], [], { order, edition }), labs)
+    unitsOf(learner(['acl', 'apache'], [], { edition }), labs)
       .flatMap(({ items }) => items)
       .flatMap((item) => (item.kind === 'lab' ? item : []));
   const idsIn = (edition?: number) => labsIn(edition).map(({ lab }) => lab.id);
@@ -160,12 +153,14 @@ describe.each(ORDERS)('the editions in the %s order', (order) => {
   });
 });
 
-test('the order of the slides has the exercises of 2025 by page', () => {
-  const ids = unitsOf(learner([], [], { order: 'slides', edition: 2025 }), labs)
-    .flatMap(({ items }) => items)
-    .flatMap((item) => (item.kind === 'lab' ? item.lab.id : []));
-  const exercises = EXERCISES_2025.map(({ lab }) => lab);
-  expect(ids.filter((id) => exercises.includes(id))).toEqual(exercises);
+test('a step’s exercise completes its separate lab, and its slides don’t', () => {
+  const doneAfter = (part: string) =>
+    unitsOf(learner([part]), labs)
+      .flatMap(({ items }) => items)
+      .flatMap(({ key, isDone }) => (isDone ? key : []));
+
+  expect(doneAfter('whole-course--nfs')).toEqual(['lab:nfs-vdo']);
+  expect(doneAfter('whole-course--nfs--slides')).toEqual([]);
 });
 
 test('no two endings share a task, and one that returns to the shop repeats none from the path', () => {

@@ -1,16 +1,12 @@
-import { ENTRIES, furtherLabs, labsAfter, partsOf } from '../../../course/contents';
+import { ENTRIES, labsOf, PARTS } from '../../../course/contents';
 import { PRACTICE } from '../../../course/practice';
 import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
-import { inBoth, type Translated } from '../../../text/translated';
-import { catalogueMessages } from '../catalogue/messages';
+import type { Translated } from '../../../text/translated';
 import { FIRST_LAB } from '../first-lab';
 import type { LearnerRecord } from '../skills/record';
 import { challengeItem, chapterItem, type Item, keyOf, labItem, practiceItem } from './items';
-import { shopItems } from './shop-items';
 import { endingOf, isEndedByDrill } from './unit-ending';
-
-const FURTHER_LABS = inBoth((language) => catalogueMessages[language].furtherLabs);
 
 export interface Unit {
   readonly title: Translated;
@@ -19,8 +15,7 @@ export interface Unit {
 
 /** The chapters that a unit has gained since the learner ended it, and their labs. */
 const waivedKeys = (record: LearnerRecord) =>
-  partsOf(record.progress.order)
-    .filter((part) => isEndedByDrill(part, record))
+  PARTS.filter((part) => isEndedByDrill(part, record))
     .flatMap(({ chapters, newChapters }) => chapters.filter(({ id }) => newChapters.includes(id)))
     .flatMap((entry) => [keyOf('chapter', entry.id), ...entry.labs.map((id) => keyOf('lab', id))]);
 
@@ -32,8 +27,7 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
 
   function itemsOf(entry: Entry): Item[] {
     const chapter = chapterItem(entry, record);
-    const ownLabs = labItems(labsAfter(entry, progress).filter((id) => id !== FIRST_LAB));
-    if (progress.order === 'slides') return [chapter, ...ownLabs];
+    const ownLabs = labItems(labsOf(entry, progress.edition).filter((id) => id !== FIRST_LAB));
 
     const practice = PRACTICE.filter(({ lesson, isOnPath }) => isOnPath && lesson === entry);
     const items = [chapter, ...ownLabs, ...practice.map((each) => practiceItem(each, record))];
@@ -48,16 +42,12 @@ export function unitsOf(record: LearnerRecord, labs: readonly LabSummary[]): Uni
   const waived = waivedKeys(record);
   const waive = (item: Item): Item => (waived.includes(item.key) ? { ...item, isRequired: false } : item);
 
-  const units = partsOf(progress.order).map(
+  return PARTS.map(
     (part): Unit => ({
       title: part.title,
       items: [...part.chapters.flatMap(itemsOf).map(waive), ...endingOf(part, record, labs)],
     }),
   );
-
-  const shop = progress.order === 'slides' ? shopItems(labs, record, ENTRIES) : [];
-  const further = [...labItems(furtherLabs(progress)).map(waive), ...shop];
-  return further.length > 0 ? [...units, { title: FURTHER_LABS, items: further }] : units;
 }
 
 /** Its chapters, labs and ending complete a unit, so practice that a release adds never reopens one. */

@@ -12,6 +12,7 @@ import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
 import { isImported } from '../lab/import-state';
 import { switchMode, useIsChallenge } from '../lab/Mode';
+import { usePart } from '../stepped/use-part';
 import { resultMessages } from './messages';
 import { openSuggestedDrill } from './open-suggested-drill';
 import type { Outcome } from './outcome';
@@ -81,6 +82,7 @@ export function Status({ lab, outcome: { isReached, isComplete, verdict } }: Pro
   const t = useMessages(resultMessages);
   const grade = useGrade(lab.id);
   const isChallenge = useIsChallenge(lab);
+  const part = usePart();
   if (!isReached || lab.gradeAfterRestart || (!isComplete && verdict !== undefined)) return null;
 
   const statusText = () => {
@@ -88,7 +90,7 @@ export function Status({ lab, outcome: { isReached, isComplete, verdict } }: Pro
     if (!isComplete && !grade?.passed)
       return lab.goals.some(({ latent }) => latent) ? t.examDecides : t.examRequired(scoreOf([], [], lab.trials).of);
     if (!lab.without?.exam && !lab.exam?.passed) return t.examOffered;
-    if (lab.isDrill) return '';
+    if (lab.isDrill || part) return '';
 
     return isChallenge ? t.completeAsChallenge : t.complete;
   };

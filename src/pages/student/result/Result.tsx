@@ -14,6 +14,7 @@ import { isChecking, isScoreKnown } from '../lab/goal-state';
 import { useIsChallenge } from '../lab/Mode';
 import { announceResult, showText, useResultView } from '../lab/result-view';
 import { NextStep } from '../next/NextStep';
+import { usePart } from '../stepped/use-part';
 import { Cautions } from './Cautions';
 import { Closing, Status } from './Closing';
 import { DrillAnswerPane } from './drill/DrillAnswerPane';
@@ -79,6 +80,7 @@ export default function Result({ lab }: { lab: LabView }) {
   const policy = usePolicy();
   const { delivery, isSealed } = policy;
   const mayHandIn = useMayHandIn();
+  const part = usePart();
   const key = useTaskKey(lab);
   const refusedGoal = useRefusedGoal(started);
 
@@ -147,7 +149,7 @@ export default function Result({ lab }: { lab: LabView }) {
         {isDrillOver && !isRunning && <DrillAnswerPane hasGivenUp={drill?.outcome === 'gave-up'} />}
         {isClosed && !lab.isDrill && <Cautions isFinal={lab.isOver} startsAtOnce={lab.isOver} />}
         {!isRunning && <Closing lab={lab} outcome={outcome} />}
-        {isClosed && action !== 'next' && <NextStep isAfterResult />}
+        {isClosed && action !== 'next' && !part && <NextStep isAfterResult />}
       </section>
       {action && <ResultFooter action={action} isClosed={isClosed} isRefused={isRefused} task={key?.tasks[0]} />}
     </section>

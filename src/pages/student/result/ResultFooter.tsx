@@ -4,6 +4,8 @@ import { useMessages } from '../../messages';
 import { BUTTONS, TestButton } from '../lab/LabActions';
 import { showText } from '../lab/result-view';
 import { NextStep } from '../next/NextStep';
+import { GoOnSlot } from '../stepped/slots';
+import { usePart } from '../stepped/use-part';
 import { resultMessages } from './messages';
 import type { MainAction } from './outcome';
 
@@ -21,6 +23,7 @@ const FailedTaskActions = lazy(() => import('./FailedTaskActions'));
 /** A result's main button. */
 export function ResultFooter({ action, isClosed, isRefused, task }: Props) {
   const t = useMessages(resultMessages);
+  const part = usePart();
 
   return (
     <footer className="lab-footer">
@@ -34,7 +37,12 @@ export function ResultFooter({ action, isClosed, isRefused, task }: Props) {
       )}
       {action === 'test' && <TestButton look="main" />}
       <Suspense>{action === 'reopen' && <FailedTaskActions task={task} />}</Suspense>
-      {action === 'next' && isClosed && <NextStep isAfterResult />}
+      {action === 'next' && isClosed && !part && <NextStep isAfterResult />}
+      {action === 'next' && isClosed && part && (
+        <div className="lab-actions">
+          <GoOnSlot />
+        </div>
+      )}
     </footer>
   );
 }

@@ -1,4 +1,3 @@
-import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { CLUSTER_IDS, CLUSTERS } from '../../../lab/worlds/practice-clusters';
 import { useMessages, useTranslate } from '../../messages';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
@@ -7,6 +6,7 @@ import { useClassroom } from '../classroom/classroom';
 import { OwnClusters } from '../clusters/OwnClusters';
 import { PAGES } from '../pages';
 import { Card } from '../site/Card';
+import { WholeCourseCard } from '../stepped/WholeCourseCard';
 import { ClusterSketch } from './ClusterSketch';
 import { sandboxMessages } from './messages';
 import { useUnknownCluster } from './unknown-cluster';
@@ -51,14 +51,7 @@ export default function SandboxPage() {
       {isInClass && (
         <>
           <h2>{t.checkpoints}</h2>
-          <p className="site-lead">{t.checkpointsLead}</p>
-          <ol className="checkpoints">
-            {Object.entries(CHAPTERS).map(([id, title]) => (
-              <li key={id}>
-                <a href={`#cluster=${id}`}>{translate(title)}</a>
-              </li>
-            ))}
-          </ol>
+          <WholeCourseCard about="behind" />
         </>
       )}
     </div>

@@ -9,7 +9,6 @@ const en = {
   own: 'Or bring your own',
   incident: 'Open a real cluster’s logs, report or cib.xml. See what failed and why, and try a change on a copy.',
   checkpoints: 'Classroom checkpoints',
-  checkpointsLead: 'Fallen behind in class? Load the machines as they are at the end of each step.',
   independent: 'Each suggestion assumes a healthy cluster, so use **Undo** or **Menu → Start over** between them.',
   more: 'Nothing is graded here. **Faults** in the top bar has more ways to break things, and the [sandbox](#sandbox) has other clusters.',
 };
@@ -22,7 +21,6 @@ const ko: typeof en = {
   own: '내 환경 가져오기',
   incident: '실제 클러스터의 로그, 보고서, cib.xml을 열어 장애 원인을 살펴보고, 복사본에서 변경을 미리 해 봅니다.',
   checkpoints: '수업 체크포인트',
-  checkpointsLead: '수업 진도를 놓쳤다면 각 단계를 마친 상태의 머신을 불러올 수 있습니다.',
   independent:
     '각 실험은 정상 상태에서 시작해야 합니다. 다음 실험 전에 **실행 취소**나 **메뉴 → 처음부터 다시 시작**을 누르십시오.',
   more: '여기서는 채점하지 않습니다. 상단의 **장애** 메뉴에서 다른 장애를 일으키거나 [샌드박스](#sandbox)에서 다른 클러스터를 열 수 있습니다.',

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { useMessages } from '../../messages';
 import { ListIcon, PlayIcon } from '../../shared/ui/icons';
 import { enterClassroom } from '../classroom/classroom';
+import { WholeCourseCard } from '../stepped/WholeCourseCard';
 import { Card } from './Card';
 import { BoardIcon, ClockIcon, PencilIcon } from './icons';
 import { instructorMessages } from './instructor-messages';
@@ -17,6 +18,7 @@ export default function InstructorsPage() {
       <p className="site-lead">{t.lead}</p>
       <h2>{t.lecture}</h2>
       <div className="site-cards is-wide">
+        <WholeCourseCard about="instructor" />
         <Card href="#present" {...t.presenter} figure={<BoardIcon />} />
         <Card href="#follow" {...t.follow} figure={<PlayIcon />} />
       </div>

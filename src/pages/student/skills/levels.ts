@@ -1,4 +1,5 @@
 import { questionsOf } from '../../../course/contents';
+import { courseMarkOf } from '../../../course/lab-mark';
 import type { Entry } from '../../../course/schema';
 import { SKILLS, type Skill } from '../../../course/skills';
 import { activitiesOf } from '../../../course/syllabus/model';
@@ -58,8 +59,14 @@ function fromLabs(skill: Skill, { marks, syllabus }: LearnerRecord): Evidence[] 
   const tagged = (syllabus ? activitiesOf(syllabus) : []).filter(
     (each) => each.kind === 'lab' && each.skills?.includes(skill.id),
   );
-  return Object.entries(marks)
-    .filter(([lab]) => skill.labs.includes(lab) || tagged.some((activity) => isLabOf(activity, lab)))
+  const isTagged = (lab: string) => tagged.some((activity) => isLabOf(activity, lab));
+
+  return [...new Set([...Object.keys(marks), ...skill.labs])]
+    .filter((lab) => skill.labs.includes(lab) || isTagged(lab))
+    .flatMap((lab) => {
+      const mark = courseMarkOf(marks, lab);
+      return mark ? [[lab, mark] as const] : [];
+    })
     .filter(([, { done, met }]) => done || met > 0)
     .map(([lab, mark]) => {
       const completed = mark.challenge || lab === EXAM ? 'unaided' : 'guided';

@@ -1,5 +1,6 @@
 import type { LabView } from '../../../../engine/view';
 import { useMessages } from '../../../messages';
+import { PartLinksSlot } from '../../stepped/slots';
 import { Goals } from '../Goals';
 import { BUTTONS, LabActions } from '../LabActions';
 import { focusColumn } from '../scrolling';
@@ -48,6 +49,7 @@ export function StepFooter({ lab, plan: { steps }, open, skipped, onOpen }: Prop
     <footer className="lab-footer">
       <Goals lab={lab} goals={goals} relevant={relevant} skipped={skipped} showsCount={isLast} />
       <div className="lab-actions">
+        <PartLinksSlot />
         {isWaiting && <QuestionButton key={`${open} ${waitsAt}`} />}
         {isWaiting && !maySkip && <p className="goal-reason">{t.goesOn}</p>}
         {maySkip && (

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { LabView } from '../../../../engine/view';
 import { useSession } from '../../../shared/state/session';
 import { usePresentedStep } from '../../classroom/presenting';
+import { useIsSlides } from '../../stepped/use-part';
 import { isChecking } from '../goal-state';
 import { showText } from '../result-view';
 import { useKeptState } from '../use-kept-state';
@@ -13,8 +14,10 @@ const START: Position = { open: OVERVIEW, furthest: 0, lastDone: -1 };
 
 /** Which step is open, and a function that opens another. */
 export function usePosition(plan: Plan | null, lab: LabView): [Position, (step: number) => void] {
-  const hasWork = useSession(({ view }) => view.hasWork);
-  const isReset = useSession(({ view }) => view.undo?.label === 'reset' && !view.hasWork);
+  // Slides are turned only by their reader, since any of their goals may be met from the start.
+  const isSlides = useIsSlides();
+  const hasWork = useSession(({ view }) => view.hasWork) && !isSlides;
+  const isReset = useSession(({ view }) => view.undo?.label === 'reset') && !hasWork;
   const [known, setKnown] = useKeptState<Position | null>(`${lab.id} position`, null);
   const [wasReset, setWasReset] = useState(isReset);
 

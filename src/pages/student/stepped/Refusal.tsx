@@ -1,0 +1,52 @@
+import { useMessages, useTranslate } from '../../messages';
+import { GoalText } from '../../shared/ui/GoalText';
+import { steppedMessages } from './messages';
+import { ask, closeRefusal, useRefusal } from './state';
+import styles from './stepped.module.css';
+
+/** Why the next exercise couldn't begin, and the ways out. */
+export function Refusal() {
+  const t = useMessages(steppedMessages).refusal;
+  const { close } = useMessages().app;
+  const translate = useTranslate();
+  const refusal = useRefusal((state) => state.refusal);
+  if (!refusal) return null;
+
+  const { to, obstacles } = refusal;
+
+  return (
+    <div className={styles.refusal} role="alert">
+      <b>{t.title(translate(to.title))}</b>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
+      <div className={styles.obstacles} tabIndex={0}>
+        {[...new Set(obstacles.map(({ kind }) => kind))].map((kind) => (
+          <div key={kind}>
+            <p>{t[kind]}</p>
+            <ul>
+              {obstacles
+                .filter((obstacle) => obstacle.kind === kind)
+                .map(({ goal, reason }) => (
+                  <li key={goal.en}>
+                    <GoalText text={translate(goal)} />
+                    {reason && (
+                      <small>
+                        <GoalText text={translate(reason)} />
+                      </small>
+                    )}
+                  </li>
+                ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+      <div className={styles.links}>
+        <button type="button" className="quiet-button" onClick={() => ask({ kind: 'catchUp', to })}>
+          {t.catchUp}
+        </button>
+        <button type="button" className="quiet-button" onClick={closeRefusal}>
+          {close}
+        </button>
+      </div>
+    </div>
+  );
+}
