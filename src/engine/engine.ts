@@ -605,7 +605,7 @@ export class Engine implements EngineContext {
     this.#examiner?.watch();
     this.#taskRecorder.watch();
     this.recheck.watch();
-    if (this.persistence.isRestored) stampOpenPart(this, 'usedAt');
+    stampOpenPart(this, 'usedAt');
     this.persistence.watch();
     const { showsResult, delivery } = this.policy;
     if (showsResult && delivery !== 'server')

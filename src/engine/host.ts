@@ -10,6 +10,7 @@ import { showHint, showText } from './labs/attempt';
 import { finish } from './labs/finish';
 import type { Playback } from './playback/playback';
 import { type FromEngine, isUserAction, type RequestName, type Requests, type ToEngine } from './protocol';
+import { stampOpenPart } from './steps/stamps';
 import { linkedLab } from './steps/whereabouts';
 
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
@@ -163,6 +164,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     'lab.open': ({ lab: named, student, avoidsCheckpoint }) =>
       done(async () => {
         const { labs } = engine.labSession.catalogue;
+        // The engine may not have been idle since the open part was entered.
+        stampOpenPart(engine, 'usedAt');
         const lab = avoidsCheckpoint ? linkedLab(labs, engine.persistence.progress.marks, named) : named;
         // A link may name any lab. An unknown one is ignored, as it is when the page loads.
         if (labs.some(({ id }) => id === lab)) await engine.openLab(lab, student);

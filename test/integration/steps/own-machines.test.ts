@@ -152,7 +152,12 @@ test('a backup brings back a part in which nothing has been typed yet, on the st
   const page = await open();
   await page.enter('portfolio', ['merge', bytes, 'file']);
   await page.enter('lab.open', { lab: 'day', avoidsCheckpoint: true });
+  expect(page.engine.lab).toBe('day--address');
 
+  await page.enter('lab.open', { lab: 'day--notes', avoidsCheckpoint: true });
+  expect(page.engine.lab).toBe('day--notes');
+
+  await page.enter('lab.open', { lab: 'day--address', avoidsCheckpoint: true });
   expect(page.engine.lab).toBe('day--address');
   expect(page.file('node1', '/root/own')).toBe('mine\n');
   expect(page.engine.persistence.progress.marks['day--notes']?.done).toBe(true);
