@@ -50,7 +50,7 @@ export const en = {
     redoWhat: (label: string) => `Redo: ${label}`,
     reset: 'Start over',
     resetPartQuestion:
-      'All machines return to how they were when you began these slides or this exercise. Your earlier steps stay. You can undo this.',
+      'All machines return to how they were when you began this part of the step. Your earlier work stays. You can undo this.',
     resetQuestion: 'All machines return to their initial state. You can undo this.',
   },
   faults: {
