@@ -314,6 +314,8 @@ steps:
     exercise:
       lab: dr
       replace:
+        'node1# pcs host auth': "# Precaution: the earlier steps may have authenticated the nodes already.\nnode1# pcs host auth"
+        'node3# pcs host auth': "# Precaution: the earlier steps may have authenticated the nodes already.\nnode3# pcs host auth"
         'node1# pcs cluster setup': "node1# pcs cluster destroy --all\nnode1# pcs cluster setup"
       ends: all
 
