@@ -337,7 +337,7 @@ steps:
               holds: machines.$node.units.pacemaker.enabled
               otherwise: {ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다., en: The cluster does not start at boot on $node.}
             - holds: size(machines.node1.cluster.standby + machines.node1.cluster.maintenance) == 0 && !same(option('maintenance-mode'), 'true')
-              otherwise: {ko: 스탠바이나 유지 보수 모드가 아직 켜져 있습니다., en: Standby or maintenance is still on.}
+              otherwise: {ko: 스탠바이나 유지보수 모드가 아직 켜져 있습니다., en: Standby or maintenance is still on.}
         - id: fencing
           text: {ko: 모든 노드를 펜싱할 수 있습니다., en: Every node can be fenced.}
           settling: '!idle'
