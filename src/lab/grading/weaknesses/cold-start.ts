@@ -15,6 +15,7 @@ import { entryOf } from '../../../kernel/records';
 import { syncAll } from '../../../storage/cache';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
+import { areApart } from '../../expressions/constraints';
 import { takeoverText } from '../takeover';
 import { unfinishedStarts } from '../unfinished-starts';
 import { awaitOutcome } from '../watching';
@@ -94,6 +95,10 @@ export const coldStart = weakMemoize(async (baseline: Baseline): Promise<{ world
   return { world: sandbox.world, lost: losses(baseline, sandbox.world) };
 });
 
+/** Services may start on other nodes than before, and bar those to a service that must stay apart from them. */
+const isOccupied = ({ world, observation }: Baseline, id: string, machine: string): boolean =>
+  observation.services.some(({ service, holders }) => holders.includes(machine) && areApart(world, id, service.id));
+
 /** A spare node shows what it has lost only when it has to serve. */
 async function lostTakeovers(baseline: Baseline, world: World): Promise<Weakness[]> {
   const restarted = { ...baseline, world, observation: observe(world, baseline.observation) };
@@ -101,6 +106,7 @@ async function lostTakeovers(baseline: Baseline, world: World): Promise<Weakness
   for (const fault of scenariosOf(restarted, { kinds: ['move'] }).flatMap(({ faults }) => faults)) {
     if (fault.kind !== 'move' || isRestricted(baseline, fault.service, fault.machine)) continue;
     const { service, machine } = fault;
+    if (isOccupied(restarted, service, machine)) continue;
     const takeover = await tryTakeover(restarted, service, machine);
     if (isServed(takeover) || !isServed(await tryTakeover(baseline, service, machine))) continue;
     const seen = {
