@@ -43,6 +43,9 @@ export function labCatalogue(folder = FOLDER): Catalogue {
     get parts() {
       return ids.flatMap((id) => partsOfLab(id));
     },
+    get steppedLabs() {
+      return ids.filter((id) => isStepped(id)).map((id) => summary(folder, id));
+    },
     has: (id) => ids.includes(id) || partOf(id) !== undefined,
     async read(id) {
       const part = partOf(id);

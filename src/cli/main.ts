@@ -165,6 +165,7 @@ check proves each requirement of each named kind, or of every kind, on each of i
     does: "replays and grades students' results",
     help: `LAB is a lab of the course, a folder, a zip or the link of a drill, task or exam. RESULT is a code, a result file, any file with codes in it
 (text, mail, .xlsx, zip), a folder of those, or - for standard input.
+For a lab with steps, such as whole-course, it prints a gradebook with a column for each exercise. One exercise is LAB--STEP.
 Exits with 0 if every result was graded, 1 if one is refused, pending or not verified, and 2 for bad input.
 
   --gradebook      grades each result by its own lab, and prints students by activities. The next three imply it

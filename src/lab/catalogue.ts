@@ -21,6 +21,7 @@ export interface LabSource {
   readonly labs: readonly { readonly id: string; readonly title: Translated; readonly world: string }[];
   /** Of the labs with steps. They can be read, but are not among `labs`. */
   readonly parts?: readonly Part[];
+  readonly steppedLabs?: LabSource['labs'];
   /** Tells whether a lab exists, where that is much quicker than listing all. */
   has?(id: string): boolean;
   /** The files in one lab's folder. */
@@ -88,6 +89,10 @@ export class Catalogue {
 
   get parts(): readonly Part[] {
     return this.#source.parts ?? [];
+  }
+
+  get steppedLabs(): LabSource['labs'] {
+    return this.#source.steppedLabs ?? [];
   }
 
   has(id: string): boolean {

@@ -1,18 +1,18 @@
-import { activitiesOf, type Syllabus } from '../../course/syllabus/model';
+import { gradedActivitiesOf, type Syllabus } from '../../course/syllabus/model';
 import { syllabusForServer } from '../../course/syllabus/student-edition';
 import { recover } from '../../kernel/expected-errors';
 import { LabError } from '../../lab/format/problem';
 import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
+import type { Column } from './columns';
 import { COURSE, type Entries, HANDOUT } from './entries';
-import type { Cell, Column, Gradebook } from './gradebook';
+import type { Cell, Gradebook } from './gradebook';
 import { BUILT_IN, DRILL_SET, keepLabs, type LabRevision } from './kept-labs';
 
 /** The graded activities of a course. A lab with a mistake is left out, since no student could open it. */
 export function revisionsIn(course: Syllabus | null): LabRevision[] {
-  return (course ? activitiesOf(course) : []).flatMap((activity): LabRevision[] => {
+  return gradedActivitiesOf(course).flatMap((activity): LabRevision[] => {
     const { id } = activity;
-    if (activity.kind === 'chapter') return [];
     if (activity.kind === 'drills') return [{ id, revision: DRILL_SET, code: activity.code }];
     const { files } = activity;
     if (!files) return [{ id, revision: BUILT_IN }];

@@ -1,8 +1,7 @@
-import { activitiesOf, type Summary, type Syllabus } from '../../course/syllabus/model';
-import { isSecretExam } from '../../course/syllabus/secret-exam';
+import type { Summary, Syllabus } from '../../course/syllabus/model';
 import { groupBy } from '../../kernel/group';
 import type { Score } from '../../lab/grading/score';
-import { asTranslated, type Language } from '../../text/translated';
+import type { Language } from '../../text/translated';
 import { classResults } from '../grades/class-results';
 import { heldResultsIn } from '../grades/held';
 import { type Override, overridesIn, overridesOf } from '../grades/overrides';
@@ -11,19 +10,11 @@ import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
 import { newestFirst, notesOf, type Row, sittingText, standingNames } from '../roster/roster';
 import { isChecked, type Submission } from '../roster/submissions';
+import { type Column, columnsOf } from './columns';
 import { commentKey, type Entries, membersIn } from './entries';
 import { gradebookMessages } from './messages';
 import { type SharedBrowser, sharedBrowserNotes, sharedBrowsersOf } from './shared-browsers';
 import { nameKey, type Student } from './students';
-
-export interface Column extends Summary {
-  /** Counted from 1. Absent for a lab outside the course. */
-  readonly day?: number;
-  /** Its results can't be graded, because nobody has given us the lab. */
-  readonly isUnknown?: boolean;
-  /** There is a course, and the totals leave this lab out. */
-  readonly isOutside?: boolean;
-}
 
 /** One student's results for one lab. The best counts, so that practising again costs nothing. */
 export interface Cell {
@@ -67,7 +58,7 @@ interface GradebookOptions {
   readonly isPracticeLab?: (id: string) => boolean;
 }
 
-/** Students by activities. `labs` are those that can be graded besides the course's. */
+/** Students by activities. `labs` are those that can be graded besides the course's, and those with steps. */
 export function gradebookOf(
   graded: readonly Submission[],
   entries: Entries,
@@ -126,27 +117,6 @@ function sharedBrowsersInExams(entries: Entries): SharedBrowser[] {
   const examinees = new Map(summariesIn(entries).map(({ student, name }) => [student, name]));
   const people = new Map([...examinees, ...membersIn(entries).map(({ sender, name }) => [sender, name] as const)]);
   return sharedBrowsersOf(people, (key) => entries.get(key)).filter(({ student }) => examinees.has(student));
-}
-
-/** *New exam* makes such a course for a class that has none. It says nothing about which other labs count. */
-function hasOnlyNewExams(course: Syllabus): boolean {
-  const activities = activitiesOf(course);
-  return activities.length > 0 && activities.every((each) => each.kind === 'lab' && isSecretExam(each.files ?? {}));
-}
-
-function columnsOf(handedIn: readonly string[], course: Syllabus | null, labs: readonly Summary[]): Column[] {
-  const planned = (course?.days ?? []).flatMap(({ activities }, day) =>
-    activities.flatMap(({ kind, id, title }) => (kind === 'chapter' ? [] : { id, title, day: day + 1 })),
-  );
-  const others = handedIn.filter((id) => !planned.some((column) => column.id === id)).sort();
-  const isOutside = course !== null && !hasOnlyNewExams(course);
-  return [
-    ...planned,
-    ...others.map((id) => {
-      const title = labs.find((lab) => lab.id === id)?.title;
-      return { id, title: title ?? asTranslated(id), isUnknown: !title, isOutside };
-    }),
-  ];
 }
 
 function cellOf(rows: readonly Row[]): Cell | undefined {

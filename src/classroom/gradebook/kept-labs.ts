@@ -1,4 +1,4 @@
-import { activitiesOf, type Syllabus } from '../../course/syllabus/model';
+import { gradedActivitiesOf, type Syllabus } from '../../course/syllabus/model';
 import { fingerprint } from '../../engine/replay/fingerprint';
 import type { LabHistory } from '../../engine/revisions/registry';
 import { entryOf } from '../../kernel/records';
@@ -142,8 +142,8 @@ export function historyPrint(entries: Entries, id: string, current?: string): st
 
 /** The lab that grades the results for `id`: the course's, or else the latest that was kept. Throws LabError. */
 export function currentLab(entries: Entries, course: Syllabus | null, id: string) {
-  const activity = course && activitiesOf(course).find((each) => each.kind !== 'chapter' && each.id === id);
-  if (activity && activity.kind !== 'chapter') return labOf(id, activity);
+  const activity = gradedActivitiesOf(course).find((each) => each.id === id);
+  if (activity) return labOf(id, activity);
   return keptLab(entries, id, latestRevision(entries, id) ?? '');
 }
 

@@ -10,6 +10,8 @@ import { classResults } from '../../classroom/grades/class-results';
 import { GradeRecords, isConclusive } from '../../classroom/grades/grade-records';
 import { inheritedEntries } from '../../classroom/grades/inherited';
 import { type Submission, unchecked } from '../../classroom/roster/submissions';
+import { assignableIn } from '../../course/syllabus/assignable';
+import { syllabusFiles } from '../../course/syllabus/files';
 import { readSyllabus } from '../../course/syllabus/read';
 import { isPracticeLab } from '../../drills/practice-lab';
 import { labelOf } from '../../engine/class/check-text';
@@ -24,6 +26,8 @@ import { type LabGrading, labGrading } from './lab-grading';
 
 export interface ClassOptions {
   readonly course?: string;
+  /** Stands for a course that has only this built-in lab. */
+  readonly lab?: string;
   readonly roster?: string;
   readonly class?: string;
   readonly regrade: boolean;
@@ -54,9 +58,10 @@ export async function gradeBackup(
   const roster = options.roster === undefined ? null : readRoster(readFileSync(options.roster));
   if (roster)
     for (const [key, value] of rosterChanges(entries, JSON.stringify(roster.students))) entries.set(key, value);
-  const courseOf = (files: LabFiles | null) => files && readSyllabus(files, catalogue.labs);
+  const builtIn = assignableIn(catalogue);
+  const courseOf = (files: LabFiles | null) => files && readSyllabus(files, builtIn);
   const stored = courseOf(JSON.parse(entries.get(COURSE) || 'null'));
-  const course = options.course === undefined ? stored : courseOf(readCourseFiles(options.course));
+  const course = courseOf(givenCourse(options)) ?? stored;
   if (course !== stored)
     for (const [key, value] of keepLabs(entries, [stored, course].flatMap(revisionsIn))) entries.set(key, value);
   const tables = new Map(
@@ -76,7 +81,7 @@ export async function gradeBackup(
   }
 
   const graded = await gradeUnrecorded(submissions, new GradeRecords(entries), labs, graders, options.limit);
-  const gradebook = gradebookOf(graded, entries, course, [...labs.values()], { isPracticeLab });
+  const gradebook = gradebookOf(graded, entries, course, [...labs.values(), ...builtIn], { isPracticeLab });
   const isPractice = ({ label }: Submission) => label && !gradebook.columns.some(({ id }) => id === label.lab);
   return {
     graded,
@@ -84,6 +89,13 @@ export async function gradeBackup(
     gradebook,
     skipped: roster?.skipped ?? [],
   };
+}
+
+function givenCourse({ course, lab }: ClassOptions): LabFiles | null {
+  if (course !== undefined) return readCourseFiles(course);
+  if (lab === undefined) return null;
+
+  return syllabusFiles(JSON.stringify({ title: lab, days: [{ activities: [{ lab }] }] }), new Map());
 }
 
 /** Replays only the results whose outcome is not on record. */

@@ -71,12 +71,12 @@ interface Options extends ClassOptions {
   readonly language: Language;
 }
 
-async function printLab(
-  [name, ...results]: readonly string[],
-  { csv, json, regrade, language, limit }: Options,
-  graders: readonly Grader[],
-) {
+async function printLab([name, ...results]: readonly string[], options: Options, graders: readonly Grader[]) {
+  const { csv, json, regrade, language, limit } = options;
   if (name === undefined || results.length === 0) throw new CliError('grade takes a lab and at least one result');
+  if (labCatalogue().steppedLabs.some(({ id }) => id === name))
+    return printGradebook(results, { ...options, lab: name }, graders);
+
   const { files, goals, topics, challenge } = await openLab(name);
   const submissions = await readSubmissions(results);
   if (submissions.length === 0) throw new CliError(`there are no results in ${results.join(', ')}`);

@@ -23,6 +23,11 @@ interface GradedClass {
   readonly catalogue: Catalogue;
 }
 
+const hasResults = (catalogue: Catalogue, id: string): boolean =>
+  catalogue.has(id) &&
+  !catalogue.steppedLabs.some((lab) => lab.id === id) &&
+  !catalogue.parts.some((part) => part.id === id && part.kind === 'slides');
+
 /** Undefined if nobody has given us the lab. What the entries say comes before a backup's `table`. Throws LabError. */
 export async function labGrading(
   id: string,
@@ -30,7 +35,7 @@ export async function labGrading(
   table?: GradebookBackup['labs'][number],
 ): Promise<LabGrading | undefined> {
   const lab = (await currentLab(entries, course, id)) ?? table?.lab ?? id;
-  if (lab === id && !catalogue.has(id)) return undefined;
+  if (lab === id && !hasResults(catalogue, id)) return undefined;
 
   const filesOf = async (each: string | LabFiles) => (typeof each === 'string' ? catalogue.files(each) : each);
   const files = await filesOf(lab);

@@ -17,6 +17,8 @@ export interface Summary {
   readonly title: Translated;
   /** Expected minutes of work. */
   readonly duration?: number;
+  /** Of a lab with steps, in their order. They have the results, and the lab itself has none. */
+  readonly exercises?: readonly Summary[];
 }
 
 export type Activity = Summary &
@@ -43,3 +45,14 @@ export interface Syllabus {
 }
 
 export const activitiesOf = ({ days }: Syllabus): Activity[] => days.flatMap(({ activities }) => activities);
+
+export type GradedActivity = Exclude<Activity, { kind: 'chapter' }>;
+
+/** What an activity has grades for: nothing, itself, or each of its exercises. */
+export function gradedIn(activity: Activity): GradedActivity[] {
+  if (activity.kind === 'chapter') return [];
+  return activity.exercises?.map((exercise) => ({ kind: 'lab', ...exercise })) ?? [activity];
+}
+
+export const gradedActivitiesOf = (course: Syllabus | null): GradedActivity[] =>
+  course ? activitiesOf(course).flatMap(gradedIn) : [];

@@ -13,7 +13,7 @@ import type { Entry } from '../schema';
 import { drillActivity } from './drill-activity';
 import { inOwnLab, type OwnLabs, ownLabsOf, withPaths } from './files';
 import { MISTAKES } from './mistakes';
-import { type Activity, type Summary, SYLLABUS_FILE, type Syllabus } from './model';
+import { type Activity, gradedIn, type Summary, SYLLABUS_FILE, type Syllabus } from './model';
 import { type ActivityEntry, type SyllabusFile, syllabusSchema } from './schema';
 
 const labSummarySchema = z.object({
@@ -60,7 +60,8 @@ function activityOf(entry: ActivityEntry, own: OwnLabs, builtIn: readonly Summar
   const files = own.get(name);
   if (files) return { kind: 'lab', ...inOwnLab(name, () => summaryOf(files)), files, ...options };
   const lab = builtIn.find(({ id }) => id === name);
-  if (lab) return { kind: 'lab', id: lab.id, title: lab.title, duration: lab.duration, ...options };
+  if (lab)
+    return { kind: 'lab', id: lab.id, title: lab.title, duration: lab.duration, exercises: lab.exercises, ...options };
   const known = [...own.keys(), ...builtIn.map(({ id }) => id)];
   return nearest(name, known) ? unknown('value', name, known) : MISTAKES.noLab(name);
 }
@@ -81,9 +82,10 @@ export function readSyllabus(files: LabFiles, builtInLabs: readonly Summary[]): 
       const activity = activityOf(entry, own, builtInLabs);
       if ('cure' in activity) return refuse(activity);
       if (activity.kind === 'chapter') return [activity];
-      if (graded.has(activity.id))
+      const ids = gradedIn(activity).map(({ id }) => id);
+      if (ids.some((id) => graded.has(id)))
         return refuse(activity.kind === 'lab' ? MISTAKES.labTwice(activity.id) : MISTAKES.drillsTwice());
-      graded.add(activity.id);
+      for (const id of ids) graded.add(id);
       return [activity];
     }),
   }));

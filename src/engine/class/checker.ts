@@ -1,3 +1,4 @@
+import { labs, parts, steppedLabs } from 'virtual:labs';
 import { drillSetTitle } from '../../course/syllabus/drill-activity';
 import { SET_FILE, TASK_KEY } from '../../drills/lab-files';
 import { labOfStudent } from '../../drills/student-lab';
@@ -8,7 +9,8 @@ import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
 import { studentSeed } from '../../lab/format/variables';
 import type { LabMode } from '../../lab/grading/display';
-import { builtInLabs as labs, readBuiltInLab as read } from '../labs/built-in';
+import { inBoth } from '../../text/translated';
+import { readBuiltInLab as read } from '../labs/built-in';
 import { workerStage as stage } from '../replay/worker-stage';
 import { type LabHistory, withFiles } from '../revisions/registry';
 import { pointsOf } from './check';
@@ -25,8 +27,15 @@ async function titleOfSet(files: LabFiles) {
   return drillSetTitle((await import('../../drills/drill-set')).readSet(files));
 }
 
+/** An exercise's own title would look like that of the separate lab. */
+const exercises = steppedLabs.flatMap((lab) =>
+  parts
+    .filter(({ part }) => part?.of === lab.id && part.kind === 'exercise')
+    .map((each) => ({ ...each, title: inBoth((language) => `${lab.title[language]}: ${each.title[language]}`) })),
+);
+
 export const answers = {
-  labs: async () => labs,
+  labs: async () => [...labs, ...exercises],
   /** Reads a course lab by its id, or the instructor's own from its files. */
   async open(lab: string | LabFiles) {
     const files = await filesOf(lab);

@@ -12,6 +12,7 @@ import type { ReplayObserver } from '../replay/player';
 import type { Stage } from '../replay/stage';
 import { onStart, ownStartOf } from '../revisions/own-start';
 import { refuseSittingCopy } from '../sittings/access';
+import { isSlides } from '../steps/slides';
 import { codeOf } from './code';
 import { orRefused, type Refusal } from './refusal';
 import { watchdog } from './reproduce-run';
@@ -50,6 +51,7 @@ export async function handIn(
   sender?: string,
 ): Promise<HandedIn> {
   refuseSittingCopy(engine.lab);
+  if (isSlides(stage.labs.labs, engine.lab)) throw new Error('slides have no result');
   const candidates = await candidatesOf(engine, stage, name, sender);
   const [best] = candidates as [Candidate];
   const { run, lab } = best.result;

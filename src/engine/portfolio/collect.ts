@@ -12,6 +12,7 @@ import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { labIdOf } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage';
+import { isSlides } from '../steps/slides';
 import { collectClusters } from './clusters';
 import { markWithTest } from './completion';
 import { packPortfolio } from './file';
@@ -91,7 +92,8 @@ export async function collectWork(
   }
   const results = await bestResults(store, author, graded);
   for (const { lab } of backups)
-    if (!results.some((result) => result.lab === lab)) omitted.push({ lab, why: 'no-result' });
+    if (!isSlides(stage.labs.labs, lab) && !results.some((result) => result.lab === lab))
+      omitted.push({ lab, why: 'no-result' });
   const { clusters, leftOut } = isGraded ? await collectClusters(engine) : { clusters: [], leftOut: [] };
   omitted.push(...leftOut);
 

@@ -13,6 +13,7 @@ import { migrateStored } from '../persistence/migrate-stored';
 import type { KeptResult, WorldStore } from '../persistence/world-store';
 import { labIdOf } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
+import { isSlides } from '../steps/slides';
 import { earlierAttempts, hasWork, isExamUnderWay, type LabWork } from './lab-work';
 
 /** Between attempts with equal goals, a passed test decides. Running every lab's test again would take minutes. */
@@ -35,6 +36,7 @@ export async function gradeAttempts(
   author: Author,
 ): Promise<KeptResult[]> {
   const { progress } = engine.persistence;
+  if (isSlides(stage.labs.labs, id)) return [];
   // A result has verdicts, which would help in an exam that is still running.
   if (isExamUnderWay(engine, id, state)) return [];
   const mark = entryOf(progress.marks, id);

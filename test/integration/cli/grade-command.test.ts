@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import Papa from 'papaparse';
 import { afterAll, expect, test, vi } from 'vitest';
 import { gradeCommand } from '../../../src/cli/grade';
 import { type Grader, localGrader } from '../../../src/cli/grade/graders';
+import { labCatalogue } from '../../../src/cli/labs';
 import { readTranscript } from '../../../src/cli/transcript';
 import { codeOf } from '../../../src/engine/class/code';
 import { packZip } from '../../../src/lab/format/pack';
@@ -46,6 +48,17 @@ test('a course lab grades a code, and a file that is no result is listed as refu
     { standing: 'refused', points: null, refused: { reason: 'unreadable' } },
     { source: 'code 1', standing: 'passed', counts: true, points: 6, of: 6, tools: 'course' },
   ]);
+});
+
+test('a lab with steps gives a gradebook with a column for each exercise, which slides do not get', async () => {
+  const slides = codeOf({ ...resultOf('first-full'), lab: 'whole-course--lvm--slides' });
+  const [, stdout] = await grade('whole-course', slides, '--csv');
+  const exercises = labCatalogue().parts.filter(({ of, kind }) => of === 'whole-course' && kind === 'exercise');
+
+  const [headings = []] = Papa.parse<string[]>(stdout).data;
+  expect(headings.filter((each) => each.endsWith(': Points'))).toEqual(
+    exercises.map(({ title }) => `${title.en}: Points`),
+  );
 });
 
 test.each([

@@ -4,7 +4,8 @@ import { isHistoryKey } from '../../../classroom/gradebook/kept-labs';
 import { GradeRecords } from '../../../classroom/grades/grade-records';
 import { RECORD } from '../../../classroom/grades/keys';
 import type { Submission } from '../../../classroom/roster/submissions';
-import type { Syllabus } from '../../../course/syllabus/model';
+import { assignableIn } from '../../../course/syllabus/assignable';
+import type { Summary, Syllabus } from '../../../course/syllabus/model';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { labelOf } from '../../../engine/class/check-text';
 import { recover } from '../../../kernel/expected-errors';
@@ -28,6 +29,7 @@ export class ClassCopy {
   readonly results = new Map<StoredResult['place'], StoredResult>();
   /** Entries that this copy has and the class file doesn't have yet. */
   readonly #unsaved = new Map<string, string>();
+  readonly assignableLabs: readonly Summary[];
   lastResult = 0;
   /** When the course or a lab's history last changed, by `performance.now()`. */
   labsChangedAt = 0;
@@ -40,6 +42,7 @@ export class ClassCopy {
   constructor(source: ClassSource, catalogue: Catalogue) {
     this.#source = source;
     this.#catalogue = catalogue;
+    this.assignableLabs = assignableIn(catalogue);
   }
 
   /** Returns whether anything was new. Entries come last, since they say what a result counts for. */
@@ -117,7 +120,7 @@ export class ClassCopy {
   get course(): Syllabus | null {
     if (this.#course === undefined) {
       const text = this.entries.get(COURSE);
-      this.#course = text ? recover(LabError, null, () => readSyllabus(JSON.parse(text), this.#catalogue.labs)) : null;
+      this.#course = text ? recover(LabError, null, () => readSyllabus(JSON.parse(text), this.assignableLabs)) : null;
     }
     return this.#course;
   }

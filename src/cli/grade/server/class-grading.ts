@@ -210,11 +210,13 @@ export class ClassGrading {
   async #tell(): Promise<void> {
     if (this.#isTold) return;
 
-    const { entries, course } = this.#copy;
+    const { entries, course, assignableLabs } = this.#copy;
     const began = performance.now();
     for (const entry of confirmedInheritance(this.#submissions, entries)) this.#copy.write(...entry);
 
-    const gradebook = gradebookOf(this.#submissions, entries, course, this.#labs, { isPracticeLab });
+    const gradebook = gradebookOf(this.#submissions, entries, course, [...this.#labs, ...assignableLabs], {
+      isPracticeLab,
+    });
     for (const entry of gradeEntries(gradebook, entries)) this.#copy.write(...entry);
     this.#tellAt = began + TELLING_PAUSE_FACTOR * (performance.now() - began);
     this.#isTold = true;

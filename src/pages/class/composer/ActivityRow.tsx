@@ -54,7 +54,9 @@ export function ActivityRow({ activity, entry, day, index, edit }: Props) {
       <span>
         {title} {isOwn && <small>({t.own})</small>}
       </span>
+      {activity.exercises && <small>{t.exercises(activity.exercises.length)}</small>}
       {'lab' in entry &&
+        !activity.exercises &&
         (isOwn
           ? setting(entry.skills?.[0] ?? '', [['', t.noSkill], ...skills], (id) => ({ skills: id ? [id] : undefined }))
           : setting(entry.mode ?? 'guided', Object.entries(t.modes), (mode) => ({ mode })))}

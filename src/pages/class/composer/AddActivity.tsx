@@ -1,4 +1,4 @@
-import { labs } from 'virtual:labs';
+import { labs, steppedLabs } from 'virtual:labs';
 import { labsOf, PARTS } from '../../../course/contents';
 import type { Entry } from '../../../course/schema';
 import { SHOP_LAB } from '../../../course/shop';
@@ -36,6 +36,7 @@ export function AddActivity({ syllabus, day, edit, report }: Props) {
   const options = {
     chapter: byPart('chapter', (chapter) => [chapter]),
     lab: [
+      ...steppedLabs.map((lab) => option('lab', lab)),
       ...byPart('lab', (chapter) =>
         labsOf(chapter, syllabus.slides).flatMap((id) => labs.filter((lab) => lab.id === id)),
       ),

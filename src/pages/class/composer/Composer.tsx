@@ -1,4 +1,3 @@
-import { labs } from 'virtual:labs';
 import { useState } from 'react';
 import { type Activity, activitiesOf, type Syllabus } from '../../../course/syllabus/model';
 import { parseSyllabus, readSyllabus } from '../../../course/syllabus/read';
@@ -6,6 +5,7 @@ import { toolSetOf } from '../../../kernel/tool-set';
 import { problemText } from '../../../lab/format/problem';
 import { useMessages } from '../../messages';
 import { activityMessages } from '../../shared/activity-messages';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { chooseFile } from '../../shared/files/choose-file';
 import { readSyllabusFiles } from '../../shared/files/syllabus-files';
 import { useSettings } from '../../shared/state/settings';
@@ -32,7 +32,9 @@ export default function Composer(props: { syllabus: Syllabus | null; propose: Pr
   const open = (file: File) =>
     void readSyllabusFiles([{ path: file.name, file }])
       .then((files) =>
-        syllabus && activitiesOf(syllabus).length > 0 ? setOpened(readSyllabus(files, labs)) : replace(files),
+        syllabus && activitiesOf(syllabus).length > 0
+          ? setOpened(readSyllabus(files, ASSIGNABLE_LABS))
+          : replace(files),
       )
       .catch(report);
   return (
@@ -66,7 +68,7 @@ export default function Composer(props: { syllabus: Syllabus | null; propose: Pr
         <AppendDialog
           course={syllabus}
           opened={opened}
-          append={(files) => edit((draft) => appendCourse(draft, syllabus, readSyllabus(files, labs)))}
+          append={(files) => edit((draft) => appendCourse(draft, syllabus, readSyllabus(files, ASSIGNABLE_LABS)))}
           replace={replace}
           close={() => setOpened(null)}
         />

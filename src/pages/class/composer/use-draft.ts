@@ -1,10 +1,10 @@
-import { labs } from 'virtual:labs';
 import { useEffect, useRef, useState } from 'react';
 import type { Syllabus } from '../../../course/syllabus/model';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { syllabusForStudents } from '../../../course/syllabus/student-edition';
 import { type LabFiles, labPrint } from '../../../lab/format/files';
 import { LabError, type Problem } from '../../../lab/format/problem';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { type Edit, edited } from './draft';
 
 /** Offers a changed course to its owner, who calls `show` if it is accepted. */
@@ -41,7 +41,7 @@ export function useDraft(stored: Syllabus | null, propose: Propose) {
     try {
       // This reads the instructor's labs whole, so that no student is the first to meet a mistake in one.
       syllabusForStudents(files);
-      show([...latest.current, readSyllabus(files, labs)]);
+      show([...latest.current, readSyllabus(files, ASSIGNABLE_LABS)]);
     } catch (error) {
       report(error);
     }

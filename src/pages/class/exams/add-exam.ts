@@ -1,6 +1,6 @@
-import { labs } from 'virtual:labs';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { getMessages } from '../../messages';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { addOwnLab, edited, newCourse } from '../composer/draft';
 import { composerMessages } from '../composer/messages';
 import { storeCourse, storedCourse } from '../gradebook/course';
@@ -10,5 +10,5 @@ import type { CreatedExam } from './NewExam';
 export function addExam({ id, files, settings }: CreatedExam): void {
   const before = storedCourse()?.files ?? newCourse(getMessages(composerMessages).untitled);
   const after = edited(before, (draft) => addOwnLab(draft, draft.file.days.length - 1, id, files));
-  storeCourse(readSyllabus(after, labs), settings);
+  storeCourse(readSyllabus(after, ASSIGNABLE_LABS), settings);
 }

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import type { Column } from '../../../classroom/gradebook/columns';
 import { commentKey } from '../../../classroom/gradebook/entries';
 import {
   type Cell,
-  type Column,
   cellNotes,
   type Gradebook,
   type GradebookRow,

@@ -1,9 +1,9 @@
-import { labs } from 'virtual:labs';
 import { revisionsIn } from '../../../classroom/gradebook/course-changes';
 import { COURSE } from '../../../classroom/gradebook/entries';
 import { currentLab, keepUnused } from '../../../classroom/gradebook/kept-labs';
 import { readSyllabus } from '../../../course/syllabus/read';
 import type { LabFiles } from '../../../lab/format/files';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import type { ClassLab } from '../checkers';
 import { entriesIn, storeEntries } from './entry-store';
 import { revisionOf } from './revisions';
@@ -14,7 +14,7 @@ import { revisionOf } from './revisions';
  */
 export async function deferToCourse(opened: ClassLab): Promise<LabFiles | string | undefined> {
   const entries = entriesIn();
-  const course = readSyllabus(JSON.parse(entries.get(COURSE) ?? ''), labs);
+  const course = readSyllabus(JSON.parse(entries.get(COURSE) ?? ''), ASSIGNABLE_LABS);
   const own = revisionsIn(course).find(({ id }) => id === opened.id);
   if (!own || own.code !== undefined || own.revision === revisionOf(opened).revision) return undefined;
 

@@ -6,7 +6,7 @@ import { currentLab, regradeEntry } from '../../../classroom/gradebook/kept-labs
 import { basisFor } from '../../../classroom/grades/basis';
 import { newestFirst } from '../../../classroom/roster/roster';
 import { type Submission, unchecked } from '../../../classroom/roster/submissions';
-import { activitiesOf, type Summary, type Syllabus } from '../../../course/syllabus/model';
+import { gradedActivitiesOf, type Summary, type Syllabus } from '../../../course/syllabus/model';
 import { LabError } from '../../../lab/format/problem';
 import { hasSameStart } from '../../../lab/format/revision';
 import { isFullMarks } from '../../../lab/grading/grade';
@@ -30,8 +30,7 @@ export function labChanges(next: Syllabus): LabChange[] {
   const [course, entries] = [storedCourse(), entriesIn()];
   const [before, after] = [revisionsIn(course), revisionsIn(next)];
   const hasResults = (id: string) => allRows().some(({ table }) => table === id);
-  const activities = [...(course ? activitiesOf(course) : []), ...activitiesOf(next)];
-  const graded = new Map(activities.filter(({ kind }) => kind !== 'chapter').map(({ id, title }) => [id, title]));
+  const graded = new Map([course, next].flatMap(gradedActivitiesOf).map(({ id, title }) => [id, title]));
 
   return [...graded].flatMap(([id, title]): LabChange[] => {
     const table = storedLab(id);

@@ -1,4 +1,3 @@
-import { labs } from 'virtual:labs';
 import { courseChanges } from '../../../classroom/gradebook/course-changes';
 import { COURSE } from '../../../classroom/gradebook/entries';
 import type { ExamSettings } from '../../../classroom/sittings/changes';
@@ -6,6 +5,7 @@ import { firstSettingsEntries } from '../../../classroom/sittings/first-settings
 import type { Syllabus } from '../../../course/syllabus/model';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { LabError } from '../../../lab/format/problem';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { showFailure } from '../state';
 import { entriesIn, storedEntry, storeEntries } from './entry-store';
 import { useRecords } from './records';
@@ -18,7 +18,7 @@ export function storedCourse(): Syllabus | null {
   if (text === parsed.text) return parsed.course;
   parsed = { text, course: null };
   try {
-    if (text) parsed.course = readSyllabus(JSON.parse(text), labs);
+    if (text) parsed.course = readSyllabus(JSON.parse(text), ASSIGNABLE_LABS);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     // This may run during rendering.

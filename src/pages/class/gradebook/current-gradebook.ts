@@ -1,8 +1,8 @@
-import { labs } from 'virtual:labs';
 import { useEffect, useMemo } from 'react';
 import { type Gap, gradebookOf } from '../../../classroom/gradebook/gradebook';
 import { sittingsWithoutResult } from '../../../classroom/grades/sitting-results';
 import { isDue, needsRetry } from '../../../classroom/roster/pending';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { SECRET } from '../live/secret';
 import { showFailure } from '../state';
 import { storedCourse } from './course';
@@ -16,7 +16,7 @@ export function currentGradebook(gap?: Gap) {
   const [course, tables] = [storedCourse(), storedLabs()];
   const rows = currentRows(tables);
   const submissions = rows.map((row) => currentSubmission(row, tables));
-  const known = [...tables.map(({ lab }) => lab), ...labs];
+  const known = [...tables.map(({ lab }) => lab), ...ASSIGNABLE_LABS];
   const gradebook = gradebookOf(submissions, entriesIn(), course, known, { gap, ...usePracticeLabs.getState() });
   const unknown = gradebook.columns.filter(({ isUnknown }) => isUnknown).map(({ id }) => id);
   const hasLab = (id: string) => gradebook.columns.some((column) => column.id === id && !column.isUnknown);

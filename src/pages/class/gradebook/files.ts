@@ -1,4 +1,3 @@
-import { labs as builtInLabs } from 'virtual:labs';
 import { addedResultsIn, isAddedKey } from '../../../classroom/gradebook/added-results';
 import { backupText, readGradebookBackup, restoredEntries } from '../../../classroom/gradebook/backup';
 import { revisionsIn } from '../../../classroom/gradebook/course-changes';
@@ -10,6 +9,7 @@ import { restoredAdmission } from '../../../classroom/grades/served-exams';
 import { isArchiveKey } from '../../../classroom/sittings/archive-keys';
 import { readSyllabus } from '../../../course/syllabus/read';
 import { LabError } from '../../../lab/format/problem';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { download } from '../../shared/files/download';
 import { bytesOf } from '../../shared/files/read-file';
 import { askOnce } from '../checkers';
@@ -63,7 +63,7 @@ export async function restoreBackup(file: File, confirmRename?: ConfirmRename): 
   const ownLabs = storedLabs().map(({ lab }) => lab.id);
   // This browser may have another course, or other revisions, and backups of earlier releases keep no labs among their entries.
   const saved = new Map(entries);
-  const course = saved.get(COURSE) ? readSyllabus(JSON.parse(saved.get(COURSE) ?? ''), builtInLabs) : null;
+  const course = saved.get(COURSE) ? readSyllabus(JSON.parse(saved.get(COURSE) ?? ''), ASSIGNABLE_LABS) : null;
   const kept = keepLabs(saved, [...tables.map(({ lab }) => revisionOf(lab)), ...revisionsIn(course)]);
   storeEntries(restoredEntries(entriesIn(), new Map([...saved, ...kept]), confirmRename));
   // The class file may lack sittings that this browser has restored before.

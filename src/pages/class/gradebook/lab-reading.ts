@@ -1,9 +1,10 @@
-import { labs } from 'virtual:labs';
 import { currentLab, historyPrint, isRegraded, latestRevision } from '../../../classroom/gradebook/kept-labs';
+import { gradedLabsOf } from '../../../course/syllabus/assignable';
 import { activitiesOf } from '../../../course/syllabus/model';
 import { RefusalError } from '../../../engine/class/refusal';
 import { labPrint } from '../../../lab/format/files';
 import { LabError } from '../../../lab/format/problem';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import type { Checker } from '../checkers';
 import { showTable, useClass } from '../state';
 import { storedCourse } from './course';
@@ -49,7 +50,7 @@ export async function readLabOf(id: string, checker: Checker): Promise<void> {
 async function updateTable(id: string, checker: Checker): Promise<void> {
   const [course, before] = [storedCourse(), storedLab(id)];
   if (before) noteUsed(before.lab, before.regrade);
-  const builtIn = labs.some((lab) => lab.id === id) ? id : undefined;
+  const builtIn = gradedLabsOf(ASSIGNABLE_LABS).some((lab) => lab.id === id) ? id : undefined;
   const source = (await currentLab(entriesIn(), course, id)) ?? builtIn;
   if (source === undefined) return;
   const { lab: opened, problems } = await checker.ask(OPEN_SECONDS, 'open', source);

@@ -56,6 +56,8 @@ function AnnounceDialog({ course, first, close }: { course: Syllabus; first: num
   const [chosen, choose] = useState(first);
   const activities = activitiesOf(course);
   const activity = activities[chosen];
+  // Each student is at a step of their own, and only that one would start over.
+  const canStartOver = activity?.kind !== 'chapter' && !activity?.exercises;
   const send = (isFresh: boolean) => {
     if (activity) announce({ id: randomId(), kind: activity.kind, activity: activity.id, isFresh });
     close();
@@ -80,7 +82,7 @@ function AnnounceDialog({ course, first, close }: { course: Syllabus; first: num
       </select>
       <p>{words.about}</p>
       <div className="dialog-buttons">
-        <button type="button" className="button" disabled={activity?.kind === 'chapter'} onClick={() => send(true)}>
+        <button type="button" className="button" disabled={!canStartOver} onClick={() => send(true)}>
           {words.fresh}
         </button>
         <button type="button" className="button primary" onClick={() => send(false)}>

@@ -17,7 +17,7 @@ import type { VerifiedResult } from '../../../engine/class/check';
 const LAB = vi.hoisted(() => ({ id: 'web', revision: 'first', files: {}, isCourse: true }));
 
 vi.mock('../gradebook/database', () => ({ writeRecords: async () => {} }));
-vi.mock('virtual:labs', () => ({ labs: [] }));
+vi.mock('virtual:labs', () => ({ labs: [], parts: [], steppedLabs: [] }));
 vi.mock('../gradebook/grading', () => ({ gradeInBackground: () => {} }));
 vi.mock('../../shared/storage/eviction', () => ({ requestPersistence: async () => {} }));
 vi.mock('../state', () => ({ showStoredRows: () => {}, showFailure: (error: Error) => expect.fail(error.stack) }));

@@ -27,7 +27,7 @@ export async function showHandout(course: Syllabus, day: number, withKey: boolea
       const [chapter, outputs] = await Promise.all([loadChapter(id), loadOutputs(id)]);
       return <PaperChapter key={key} {...{ title, chapter, outputs, withKey }} />;
     }
-    if (activity.kind !== 'lab' || isDrawnPerStudent(activity)) return null;
+    if (activity.kind !== 'lab' || activity.exercises || isDrawnPerStudent(activity)) return null;
     const [sheet] = await checker.ask(READ_SECONDS, 'sheets', activity.files ?? id, [''], activity.mode);
     return sheet && <Sheet key={key} sheet={sheet} withKey={withKey} />;
   };

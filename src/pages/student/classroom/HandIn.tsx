@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { refusalText } from '../../../classroom/roster/refusal-messages';
 import type { HandedIn } from '../../../engine/class/hand-in';
+import { isSlides } from '../../../engine/steps/slides';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { fullPointsReason } from '../../../lab/grading/full-points';
 import { isFullMarks } from '../../../lab/grading/grade';
@@ -25,10 +26,14 @@ import './class.css';
 export default function HandIn() {
   const words = useMessages(classroomMessages).handIn;
   const lab = useSession((session) => session.view.lab?.id);
-  const isUnfinished = useSession(({ view }) => view.lab !== null && awaitsGrading(view.lab));
+  const obstacle = useSession(({ view }) => {
+    if (!view.lab) return 'noLab';
+    if (isSlides(view.labs, view.lab.id)) return 'slides';
+    return awaitsGrading(view.lab) ? 'unfinished' : null;
+  });
   return (
     <section className="class-panel hand-in" aria-label={words.title}>
-      {lab && !isUnfinished ? <Form key={lab} /> : <p className="empty">{lab ? words.unfinished : words.noLab}</p>}
+      {obstacle ? <p className="empty">{words[obstacle]}</p> : <Form key={lab} />}
       <div>
         <SaveAllButton />
       </div>

@@ -45,7 +45,8 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
   const target = useStep(record)?.target;
   const next = target?.kind === 'activity' ? target.activity : undefined;
   const row = (activity: Activity, index: number) => {
-    const { kind, id, title, duration } = activity;
+    const { kind, id, title, duration, exercises } = activity;
+    const minutes = examIn(member, activity)?.minutes ?? duration;
     const { done, met, of } = statusOf(activity, record);
     const grade = kind !== 'chapter' && gradeText(id);
     return (
@@ -61,13 +62,14 @@ export function Schedule({ syllabus, open }: { syllabus: Syllabus; open: (activi
           {kind !== 'chapter' && <ExamBadge lab={id} />}
           {done && <small className="site-badge is-good">{catalogue.done}</small>}
           {grade && <small className="site-badge is-long">{grade}</small>}
-          {!done && !grade && met > 0 && (
+          {!done && exercises && <small className="site-badge">{t.exercisesPassed(met, of)}</small>}
+          {!done && !grade && !exercises && met > 0 && (
             <small className="site-badge">
               {(kind === 'chapter' ? catalogue.questions : catalogue.goals)(met, of)}
             </small>
           )}
           {activity === next && <small className="site-badge is-accent">{t.next}</small>}
-          <small>{catalogue.duration(examIn(member, activity)?.minutes ?? duration ?? 0)}</small>
+          {minutes !== undefined && <small>{catalogue.duration(minutes)}</small>}
         </button>
       </li>
     );

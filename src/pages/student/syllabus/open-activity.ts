@@ -29,6 +29,7 @@ export async function openInBrowser(activity: Activity, syllabus: Syllabus): Pro
   chooseTools(toolSetOf(syllabus));
   if (activity.kind === 'chapter') return navigate(`#course=${activity.id}`);
   if (activity.kind === 'drills') return openCode(activity.code, student);
+  if (activity.exercises) return navigate(`#${new URLSearchParams({ lab: activity.id, student })}`);
   const { id, files, mode = null } = activity;
   const key = files ? `${id}@${labPrint(files)}` : id;
   // Returning to a lab, or to a correction of it, in guided mode would end a challenge that the learner chose.

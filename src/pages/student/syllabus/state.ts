@@ -33,12 +33,12 @@ const store = (files: LabFiles | null): Promise<boolean> =>
 
 async function read(files: LabFiles | Promise<LabFiles>): Promise<Syllabus | null> {
   try {
-    const [given, { readSyllabus }, { labs }] = await Promise.all([
+    const [given, { readSyllabus }, { ASSIGNABLE_LABS }] = await Promise.all([
       files,
       import('../../../course/syllabus/read'),
-      import('virtual:labs'),
+      import('../../shared/assignable-labs'),
     ]);
-    return readSyllabus(given, labs);
+    return readSyllabus(given, ASSIGNABLE_LABS);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     useSyllabus.setState({ problems: error.problems });
