@@ -138,6 +138,8 @@ export interface PublicView {
   readonly pcs: string;
   /** Whether this is the rehearsal of a cluster that is run with the crm shell. */
   readonly usesCrm: boolean;
+  /** It rehearses a real cluster, or has machines that the user has described, so its names may be confidential. */
+  readonly mayBeReal?: true;
   readonly clock: ClockView;
   readonly machines: Readonly<Record<string, MachineView>>;
   readonly networks: Readonly<Record<string, NetworkView>>;

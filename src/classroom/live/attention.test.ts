@@ -24,6 +24,12 @@ test.each<[string, StudentState, Status | undefined, silence: number]>([
   ['has spent almost five minutes on a goal', 'working', onGoal(4.9), 0],
   ['has spent five minutes on a goal', 'stuck', onGoal(5), 0],
   ['reported four minutes a minute ago', 'stuck', onGoal(4), MINUTE],
+  [
+    'follows long slides',
+    'working',
+    { ...onGoal(9), activity: { ...activity, step: { number: 1, kind: 'slides' } } },
+    0,
+  ],
   ['has finished', 'done', { isDone: true }, 0],
 ])('a student who %s is shown as %s', (_, state, status, silence) => {
   expect(stateOf(student('Kim', status, silence))).toBe(state);

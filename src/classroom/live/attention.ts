@@ -10,9 +10,11 @@ export type StudentState = (typeof STATES)[number];
 
 export function stateOf({ status, silence = 0 }: LiveStudent): StudentState {
   if (!status || silence > OFFLINE_MS) return 'offline';
-  const { hand, isPaused, goal, isDone } = status;
+  const { hand, isPaused, activity, goal, isDone } = status;
   if (hand) return 'hand';
   if (isPaused) return 'paused';
+  // The lecture sets the pace of the slides.
+  if (activity?.step?.kind === 'slides') return 'working';
   if (goal) return goal.age + silence >= STUCK_MINUTES * 60_000 ? 'stuck' : 'working';
   return isDone ? 'done' : 'working';
 }

@@ -42,6 +42,9 @@ export const text = z.string().check(z.maxLength(LIMITS.textLength));
 const translated = z.object({ ko: text, en: text });
 export const count = z.number().check(z.minimum(0), z.maximum(Number.MAX_SAFE_INTEGER));
 
+/** In a lab with steps. They are counted from 1. */
+const step = z.object({ number: count, kind: z.enum(['slides', 'exercise']) });
+
 /** Times are durations in ms, because the clocks of a classroom differ. */
 export const statusSchema = z.object({
   /** The same for everybody who signs in at this browser. */
@@ -52,7 +55,9 @@ export const statusSchema = z.object({
   /** The browser has work that the server has not confirmed. */
   unsent: z.optional(z.object({ age: count })),
   isDone: z.optional(z.boolean()),
-  activity: z.optional(z.object({ id: text, title: translated })),
+  activity: z.optional(z.object({ id: text, title: translated, step: z.optional(step) })),
+  /** The sentence above the student's picture of the cluster. */
+  headline: z.optional(z.object({ text: translated, isWarning: z.boolean() })),
   progress: z.optional(z.object({ met: count, of: count })),
   goal: z.optional(z.object({ id: text, text: translated, reason: z.optional(translated), age: count })),
   error: z.optional(z.object({ machine: text, line: text, output: text, age: count })),

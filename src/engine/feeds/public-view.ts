@@ -52,6 +52,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     world: world.name,
     tools: toolSetOf(world),
     usesCrm: world.rehearsal?.usesCrm === true,
+    mayBeReal: world.rehearsal || world.ownSite ? true : undefined,
     pcs: installedPcs(toolSetOf(world), Object.values(world.machines)),
     clock: {
       now: world.now,

@@ -30,3 +30,23 @@ test.each([
 
   expect(screen.getAllByRole('cell')[1]?.textContent).toMatch(expected);
 });
+
+test('a row has the step, the headline and the error, all as text', () => {
+  const status = {
+    activity: { id: 'week--lvm--slides', title: asTranslated('LVM'), step: { number: 3, kind: 'slides' } as const },
+    headline: { text: asTranslated('<img src=x> is stopped'), isWarning: true },
+    error: { machine: 'node1', line: 'pcs status', output: 'Error: <b>no cluster</b>', age: 0 },
+  };
+  const student = { id: 'a', name: 'Student A', code: 'A', hasCluster: true, status };
+  render(
+    <table>
+      <tbody>
+        <LiveRow student={student} gradebook={gradebookOf([], new Map(), null, [])} open={() => {}} />
+      </tbody>
+    </table>,
+  );
+
+  expect(screen.getByRole('row')).toHaveTextContent(
+    /Step 3, slides.*LVM.*<img src=x> is stopped.*node1# pcs status Error: <b>no cluster<\/b>/,
+  );
+});

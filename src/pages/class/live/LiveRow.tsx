@@ -42,7 +42,7 @@ export function LiveRow({
   const words = useMessages(monitorMessages);
   const translate = useTranslate();
   const { id, name, status = {}, silence = 0, hasCluster } = student;
-  const { goal, error, hand } = status;
+  const { headline, goal, error, hand } = status;
   const { activity, progress } = activityToShow(student, exams);
   const state = stateOf(student);
   const minutes = (age: number) => Math.floor((age + silence) / 60_000);
@@ -66,6 +66,7 @@ export function LiveRow({
         {status.isPaused && <small className="is-warn">{words.maybeUnsent}</small>}
       </td>
       <td className="live-activity">
+        {activity?.step && <small>{words.step[activity.step.kind](activity.step.number)}</small>}
         {activity && translate(activity.title)}
         {exams && <TimeLeft overview={exams} student={id} />}
         {progress && (
@@ -76,6 +77,7 @@ export function LiveRow({
             </span>
           </small>
         )}
+        {headline && <small className={headline.isWarning ? 'is-warn' : undefined}>{translate(headline.text)}</small>}
       </td>
       <td className="live-grade">
         {cell && <Grade cell={cell} />}

@@ -36,6 +36,10 @@ const en = {
   students: 'Students',
   notJoined: (count: number) => `Not joined: ${count}`,
   columns: ['Name', 'Status', 'Activity', 'Grade', 'Current goal', 'Time on it', 'Last error', 'Help'],
+  step: {
+    slides: (number: number) => `Step ${number}, slides`,
+    exercise: (number: number) => `Step ${number}, exercise`,
+  },
   now: 'Met now:',
   minutes: (minutes: number) => `${minutes} min`,
   ago: (minutes: number) => (minutes === 0 ? 'just now' : `${minutes} min ago`),
@@ -95,6 +99,10 @@ const ko: typeof en = {
   students: '학생',
   notJoined: (count) => `미참여 ${count}명`,
   columns: ['이름', '상태', '활동', '성적', '현재 목표', '걸린 시간', '마지막 오류', '지원'],
+  step: {
+    slides: (number) => `${number}단계 슬라이드`,
+    exercise: (number) => `${number}단계 연습문제`,
+  },
   now: '현재 달성:',
   minutes: (minutes) => `${minutes}분`,
   ago: (minutes) => (minutes === 0 ? '방금' : `${minutes}분 전`),

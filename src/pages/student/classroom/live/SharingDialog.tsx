@@ -16,7 +16,7 @@ export function SharingDialog({ member, close }: { member: Membership; close: ()
   const isSent = useLive(isLabWorkSent);
   // The work file waits for a pause, and for the end of a sitting.
   const sentText = useLive(({ isWorkPacked }) => (isWorkPacked ? words.workSent : words.labWorkSent));
-  const { activity, goal, error } = currentStatus(member);
+  const { activity, headline, goal, error } = currentStatus(member);
   // The student may be about to change computers.
   useEffect(captureSoon, []);
   return (
@@ -26,6 +26,7 @@ export function SharingDialog({ member, close }: { member: Membership; close: ()
         {activity && (
           <p className="class-shared">
             <b>{translate(activity.title)}</b>
+            {headline && <span>{translate(headline.text)}</span>}
             {goal && <GoalText text={translate(goal.text)} />}
             {error && <samp>{`${error.machine}# ${error.line}\n${error.output}`}</samp>}
           </p>

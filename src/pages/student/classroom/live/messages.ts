@@ -4,7 +4,7 @@ const en = {
   title: 'Class',
   joinTitle: 'Join the class',
   shared:
-    'Your instructor sees your activity, your current goal and the time on it, and your last error. Their server keeps your results, your progress and everything you type in labs. You can pause this at any time.',
+    'Your instructor sees your activity, your cluster’s headline, your current goal and the time on it, and your last error, also in the Sandbox. Their server keeps your results, your progress and everything you type in labs. You can pause this at any time.',
   name: 'Your name',
   invitationOf: (name: string) => `This invitation is for ${name}. Join only if that is you.`,
   askForInvitation: 'This invitation may have been replaced. Ask your instructor for a new one.',
@@ -68,7 +68,7 @@ const ko: typeof en = {
   title: '수업',
   joinTitle: '수업 참여',
   shared:
-    '강사는 현재 활동, 진행 중인 목표와 걸린 시간, 마지막 오류를 볼 수 있습니다. 결과와 진도, 실습에서 입력한 모든 내용은 강사의 서버에 보관됩니다. 공유는 언제든지 일시 중지할 수 있습니다.',
+    '강사는 현재 활동, 클러스터의 상태 요약, 진행 중인 목표와 걸린 시간, 마지막 오류를 볼 수 있으며 샌드박스에서도 마찬가지입니다. 결과와 진도, 실습에서 입력한 모든 내용은 강사의 서버에 보관됩니다. 공유는 언제든지 일시 중지할 수 있습니다.',
   name: '이름',
   invitationOf: (name) => `${name} 님의 초대장입니다. 본인인 경우에만 참여하십시오.`,
   askForInvitation: '초대장이 바뀌었을 수 있습니다. 강사에게 새 초대장을 요청하십시오.',

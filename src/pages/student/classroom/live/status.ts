@@ -1,8 +1,9 @@
 import { type Grades, LIMITS, type RunSummary, type Status, type ToldGrade } from '../../../../classroom/live/protocol';
 import { isExamCopy } from '../../../../engine/policy/attempt-policy';
-import type { LabView } from '../../../../engine/view';
+import type { LabView, PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../../lab/grading/display';
+import type { Part } from '../../../../lab/steps/outline';
 import type { Failure } from '../../../../shell/tty';
 import { asTranslated, inBoth, type Translated } from '../../../../text/translated';
 import { browserStorage } from '../../../shared/state/browser-storage';
@@ -14,6 +15,8 @@ import { isChecking, isOpen, openDisaster, progressOf, verdictOn } from '../../l
 import { PAGES, usePage } from '../../pages';
 import { updateOf } from '../../syllabus/lab-update';
 import { useSyllabus } from '../../syllabus/state';
+import { sentenceOf } from '../../topology/statements/sentence';
+import { isWarning } from '../../topology/statements/statement';
 import { isUnfinishedByRegrade, resultIdOf } from '../grades';
 import { errorExcerpt } from './error-excerpt';
 import { type Membership, useLive } from './membership';
@@ -41,7 +44,7 @@ const shortInBoth = (text: Translated) => inBoth((language) => short(text[langua
 const ageOf = (time: number) => Math.max(Date.now() - time, 0);
 const activityOf = (id: string, title: Translated) => ({ id: short(id), title: shortInBoth(title) });
 
-/** What the instructor sees of this student. Outside labs it has no terminal text, which may be about a real cluster. */
+/** What the instructor sees of this student. */
 export function currentStatus({ isPaused, handSince, grades }: Membership): Status {
   const hand = handSince === undefined ? undefined : { id: handSince, age: ageOf(handSince) };
   if (isPaused) return { hand, isPaused };
@@ -57,38 +60,57 @@ const isGraded = (lab: LabView) =>
   !isChecking(lab) && !awaitsGrading(lab) && !isExamCopy(useSession.getState().view.policy);
 
 export function labSummary(lab: LabView): RunSummary {
-  const title = useSession.getState().view.labs.find(({ id }) => id === lab.id)?.title ?? asTranslated(lab.id);
+  const { title = asTranslated(lab.id), part } = useSession.getState().view.labs.find(({ id }) => id === lab.id) ?? {};
   return {
-    activity: activityOf(resultIdOf(lab.id), title),
+    activity: { ...activityOf(resultIdOf(lab.id), title), step: part && stepOf(part) },
     progress: isGraded(lab) ? progressOf(lab) : undefined,
   };
+}
+
+function stepOf({ of, step, kind }: Part) {
+  const steps = useSession.getState().view.labs.flatMap(({ part }) => (part?.of === of ? part.step : []));
+  return { number: [...new Set(steps)].indexOf(step) + 1, kind };
 }
 
 function currentActivity(grades?: Grades): Status {
   const page = usePage.getState().page ?? (useSession.getState().view.policy.phase === 'locked' ? 'sitting' : null);
   const { route } = useRoute.getState();
-  const { lab } = useSession.getState().view;
+  const { view } = useSession.getState();
+  const { lab } = view;
   if (page === 'course' && typeof route === 'object') return { activity: activityOf(route.id, route.title) };
   if (page !== null) return { activity: activityOf(page, PAGES[page].title) };
   if (!lab) {
     const isReading = typeof route === 'object' && isPanelOpen('course');
     return {
       activity: isReading ? activityOf(route.id, route.title) : activityOf('practice', PAGES.sandbox.title),
+      ...(view.isOutsideLabs && !view.mayBeReal && { headline: headlineIn(view), error: lastError() }),
     };
   }
   return {
     ...labSummary(lab),
     ...(isGraded(lab) && goalIn(lab, entryOf(grades, resultIdOf(lab.id)))),
     ...(isExamCopy(useSession.getState().view.policy) && { goal: practiceNote(lab) }),
-    ...(failure && {
-      error: {
-        machine: short(failure.machine),
-        line: short(failure.line),
-        output: short(errorExcerpt(failure.output)),
-        age: ageOf(failure.at),
-      },
-    }),
+    headline: headlineIn(view),
+    error: lastError(),
   };
+}
+
+/** Students can read what is shared, and the live view may be on a projector, so an exam has none. */
+function headlineIn(view: PublicView): Status['headline'] {
+  // The picture then shows another moment than the present one.
+  if (view.policy.kind === 'exam' || view.past || view.playback) return undefined;
+
+  return {
+    text: inBoth((language) => short(sentenceOf(view, language).title)),
+    isWarning: isWarning(sentenceOf(view, 'en').tone),
+  };
+}
+
+function lastError(): Status['error'] {
+  if (!failure) return undefined;
+
+  const { machine, line, output, at } = failure;
+  return { machine: short(machine), line: short(line), output: short(errorExcerpt(output)), age: ageOf(at) };
 }
 
 /** Stands in for the goal, so that the instructor can step in before the student has done the whole paper. */
@@ -109,13 +131,24 @@ function goalIn(lab: LabView, grade?: ToldGrade): Pick<Status, 'goal' | 'isDone'
   const disaster = openDisaster(lab);
   const age = timeOn(`${lab.id}/${(next ?? disaster)?.id ?? ''}`);
   if (!next && disaster) return { goal: { id: short(disaster.id), text: shortInBoth(disaster.name), age } };
-  if (!next) return { goal: { id: '', text: inBoth((language) => liveMessages[language].passTest), age } };
+  if (!next) {
+    const text = inBoth((language) => liveMessages[language].passTest);
+    return { goal: { id: '', text, reason: failedTrialIn(lab), age } };
+  }
   const verdict = verdictOn(next, lab);
   // Students can read what is shared.
   if (isConcealed(next, verdict?.verdict ?? '', lab)) return { goal: { id: short(next.id), text: HIDDEN, age } };
   return {
     goal: { id: short(next.id), text: shortInBoth(next.text), reason: verdict && shortInBoth(verdict.reason), age },
   };
+}
+
+/** The first failure of the student's last test, as its tile words it. */
+function failedTrialIn({ exam }: LabView): Translated | undefined {
+  const tile = exam?.tiles?.find(({ state }) => state === 'failed');
+  if (!tile || useSession.getState().view.policy.kind === 'exam') return undefined;
+
+  return inBoth((language) => short([tile.name[language], tile.outcome?.[language]].filter(Boolean).join(': ')));
 }
 
 function timeOn(key: string): number {
