@@ -61,7 +61,7 @@ export async function serveClass(path: string, listening: Listening, language: L
       process.once(signal, () => server.close().closeAllConnections());
     process.stdout.write(`${lines.join('\n')}\n`);
 
-    const stopGrading = startGrading(store, () => process.stderr.write(`${words.gradingRestarted}\n`));
+    const stopGrading = startGrading(store, `${path}-steps`, () => process.stderr.write(`${words.gradingRestarted}\n`));
     const planning = setInterval(() => {
       exams.drawAhead().catch(({ stack }: Error) => process.stderr.write(`${stack}\n`));
     }, PLANNING_MS);

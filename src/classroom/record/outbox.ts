@@ -36,8 +36,9 @@ const REFUSED_RETRY_MS = 60_000;
 
 const keyOf = (item: Unsent) => ('text' in item ? fingerprint(item.text) : `${item.part.device} ${item.part.sequence}`);
 
-/** Results go first, so that the live view is not ahead of the gradebook. The large work file goes last. */
-const turnOf = (item: Unsent) => ('text' in item ? 0 : item.part.kind === 'run' ? 1 : 2);
+/** Results go first, so that the live view is not ahead of the gradebook. A run needs its earlier steps. The large work file goes last. */
+const TURNS = ['result', 'earlier', 'run', 'work'];
+const turnOf = (item: Unsent) => TURNS.indexOf('text' in item ? 'result' : item.part.kind);
 
 /** What the class server has not confirmed. An item leaves only when it is confirmed or superseded. */
 export class Outbox {

@@ -6,8 +6,8 @@ import { count, statusSchema, text } from '../live/protocol';
  * work file. A browser writes only its own parts and numbers them, so requests may be repeated and may arrive in any order.
  */
 export const partSchema = z.object({
-  kind: z.enum(['run', 'work']),
-  /** Empty for a work file. */
+  kind: z.enum(['run', 'work', 'earlier']),
+  /** Empty for a work file. The earlier steps of a run have their fingerprint here. */
   lab: text,
   /** A random id of the browser. */
   device: z.string().check(z.regex(/^\w{1,40}$/)),
@@ -27,10 +27,15 @@ const summarySchema = z.pick(statusSchema, { activity: true, progress: true });
 export const runContentSchema = z.object({
   /** It becomes part of an address that the instructor opens. */
   code: z.string().check(z.regex(/^QR1\.[\w-]+\.Q$/)),
+  /** The fingerprint of the part with its earlier steps. */
+  earlier: z.optional(text),
   mark: z.optional(z.unknown()),
   /** What the live view shows. Only the open lab's run has it. */
   summary: z.optional(summarySchema),
 });
+
+export const partWithEarlierWork = (parts: readonly StoredPart[], print: string): StoredPart | undefined =>
+  parts.find(({ kind, lab }) => kind === 'earlier' && lab === print);
 
 export interface RecordIndex {
   /** Newest first. */

@@ -1,9 +1,10 @@
+import type { CapturedRun } from '../../engine/portfolio/capture';
 import type { WorkElsewhere } from '../../engine/portfolio/catch-up';
 import { groupBy } from '../../kernel/group';
 import type { ClassClient } from '../live/client';
 import { ClassError, type StatusAnswer } from '../live/protocol';
 import type { Bookmark } from './bookmark';
-import type { StoredPart } from './parts';
+import { partWithEarlierWork, type StoredPart } from './parts';
 import type { Merge, Workspace } from './workspace';
 
 const needsReview = ({ labs }: Merge) =>
@@ -43,7 +44,7 @@ export class RecordReceiver {
     const offers: Merge[] = [];
     // The computer that was used last comes first, so its attempt is the one to continue.
     for (const ofDevice of groupBy(news, (part) => part.device).values()) {
-      const work = await this.#download(ofDevice);
+      const work = await this.#download(ofDevice, parts);
       if (!work) return;
       const merge = await this.workspace.merge({ ...work, results });
       if (merge && needsReview(merge)) offers.push(merge);
@@ -55,18 +56,28 @@ export class RecordReceiver {
   }
 
   /** Null if a part has been replaced meanwhile. The next call of `receive` then starts again. */
-  async #download(parts: readonly StoredPart[]): Promise<Omit<WorkElsewhere, 'results'> | null> {
+  async #download(
+    parts: readonly StoredPart[],
+    all: readonly StoredPart[],
+  ): Promise<Omit<WorkElsewhere, 'results'> | null> {
     const work = parts.find(({ kind }) => kind === 'work');
-    const later = parts.filter(({ sequence }) => sequence > (work?.sequence ?? -1));
+    const later = parts.filter(({ kind, sequence }) => kind === 'run' && sequence > (work?.sequence ?? -1));
     try {
       const runs = [];
       for (const { version } of later.sort((a, b) => a.sequence - b.sequence))
-        runs.push(JSON.parse(new TextDecoder().decode(await this.server.part(version))));
+        runs.push(await this.#downloadRun(version, all));
       return { runs, file: work && (await this.server.part(work.version)) };
     } catch (error) {
       if (error instanceof ClassError && error.problem === 'missing') return null;
       throw error;
     }
+  }
+
+  async #downloadRun(version: number, all: readonly StoredPart[]): Promise<CapturedRun> {
+    const textOf = async (part: number) => new TextDecoder().decode(await this.server.part(part));
+    const run = JSON.parse(await textOf(version));
+    const earlier = run.earlier && partWithEarlierWork(all, run.earlier);
+    return { ...run, earlier: earlier && (await textOf(earlier.version)) };
   }
 
   #advance(): void {

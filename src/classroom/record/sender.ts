@@ -1,4 +1,5 @@
 import type { CapturedResult } from '../../engine/portfolio/capture';
+import { fingerprint } from '../../engine/replay/fingerprint';
 import { covers } from '../../lab/grading/score';
 import type { RecordAtStart } from '../live/protocol';
 import type { Bookmark } from './bookmark';
@@ -18,6 +19,8 @@ export class RecordSender {
   readonly #ranks = new Map<string, Map<number, string | undefined>>();
   /** Results with further work but no further goals. Only a correction of their lab can make them count. */
   readonly #held = new Map<string, { readonly lab: string; readonly item: Unsent }>();
+  /** The fingerprints of the earlier steps that have gone into the outbox. */
+  readonly #earlierWork = new Set<string>();
   #changes = 0;
 
   constructor(
@@ -66,6 +69,7 @@ export class RecordSender {
   async captureChanges(): Promise<void> {
     if (!this.bookmark.read().isScanned) {
       this.#ranks.clear();
+      this.#earlierWork.clear();
       const { labs = [] } = this.bookmark.read();
       for (const lab of [...labs, ...(await this.workspace.startedLabs())]) this.noteChange(lab);
       this.bookmark.update({ isScanned: true });
@@ -108,9 +112,18 @@ export class RecordSender {
     if (isWithheld) return;
 
     for (const result of results) await this.#addResult(lab, result);
-    if (run) await this.#addPart(part, JSON.stringify(run));
+    const earlier = run?.earlier && (await this.#addEarlierWork(run.earlier));
+    if (run) await this.#addPart(part, JSON.stringify({ ...run, earlier }));
     this.#captured.add(lab);
     if (this.#changed.get(lab) === change) this.#changed.delete(lab);
+  }
+
+  /** Returns the fingerprint by which runs refer to it. */
+  async #addEarlierWork(text: string): Promise<string> {
+    const print = fingerprint(text);
+    if (!this.#earlierWork.has(print)) await this.#addPart(this.#newPart('earlier', print), text);
+    this.#earlierWork.add(print);
+    return print;
   }
 
   async #addResult(lab: string, { text, rank, attempt, work, isUntested }: CapturedResult): Promise<void> {

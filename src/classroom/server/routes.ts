@@ -30,6 +30,7 @@ import { clusterOf, runningSitting } from './exams/running-cluster';
 import { fileResult } from './file-result';
 import { Allowances, credentialOf, sameOrigin } from './guards';
 import { Invitations } from './invitations';
+import { openRunOf } from './open-run';
 import { Presence } from './presence';
 import { numberIn, parse } from './requests';
 import type { ClassStore } from './store';
@@ -216,8 +217,7 @@ function instructorRoutes(
       const sitting = runningSitting(store.sittings, id);
       if (sitting) return context.json(await clusterOf(store.sittings, sitting, labs));
 
-      const run = store.parts.content(id, store.parts.head(id).open?.version ?? 0);
-      return context.json(parse(runContentSchema, Buffer.from(run)).code);
+      return context.json(openRunOf(store.parts, id));
     })
     .delete('/students/:id/hand', (context) => {
       presence.lowerHand(context.req.param('id'));

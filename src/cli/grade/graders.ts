@@ -1,4 +1,4 @@
-import { once } from 'node:events';
+import { type EventEmitter, on, once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../classroom/roster/pending';
@@ -7,6 +7,7 @@ import type { CheckOptions } from '../../engine/class/check';
 import { checkText, claimOf, labelOf } from '../../engine/class/check-text';
 import type { LabFiles } from '../../lab/format/files';
 import { courseStage } from './course-stage';
+import { endsOnDisk } from './ends-on-disk';
 
 export interface Task extends CheckOptions {
   readonly files: LabFiles;
@@ -28,9 +29,18 @@ const DEFAULT_JOBS_MAX = 4;
 
 export const defaultJobs = (): number => Math.min(availableParallelism(), DEFAULT_JOBS_MAX);
 
+export interface GraderOptions {
+  /** Where graders share what students' earlier steps have led to. */
+  readonly endsFolder?: string;
+}
+
 /** Has no time limit, because a replay can't be interrupted from within. */
-export function localGrader(): Grader {
-  const stage = courseStage();
+export function localGrader({ endsFolder }: GraderOptions = {}, onPartReplayed?: () => void): Grader {
+  const stage = {
+    ...courseStage(),
+    ends: endsFolder === undefined ? undefined : endsOnDisk(endsFolder),
+    onPartReplayed,
+  };
   return {
     close: async () => {},
     grade: async ({ files, text, isClaimOnly, ...options }) =>
@@ -55,11 +65,13 @@ export function withClaims(grader: Grader): Grader {
 }
 
 const THREAD = 'grading thread';
+/** A thread's message that it has replayed one of a result's earlier parts. */
+export const PART_REPLAYED = 'part replayed';
 
-export const isGradingThread = (): boolean => workerData === THREAD;
+export const isGradingThread = (): boolean => workerData?.role === THREAD;
 
 export function serveGrading(): number {
-  const grader = localGrader();
+  const grader = localGrader(workerData, () => parentPort?.postMessage(PART_REPLAYED));
   parentPort?.on('message', async (task: Task) =>
     parentPort?.postMessage(await grader.grade(task, Number.POSITIVE_INFINITY)),
   );
@@ -67,8 +79,24 @@ export function serveGrading(): number {
   return 0;
 }
 
+/** The thread's next outcome. The limit applies to each earlier part of a lab with steps anew. Rejects with an AbortError if it is late. */
+export async function outcomeOf(thread: EventEmitter, seconds: number): Promise<Outcome> {
+  const limit = new AbortController();
+  const timer = setTimeout(() => limit.abort(), Math.ceil(seconds * 1000));
+  try {
+    const messages = on(thread, 'message', { signal: limit.signal });
+    for await (const [message] of messages) {
+      if (message !== PART_REPLAYED) return message;
+      timer.refresh();
+    }
+    throw new Error('the thread has ended');
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
 /** Grades in a thread, which is replaced when a result crashes it or runs out of time or memory. */
-export function threadGrader(memoryMb?: number): Grader {
+export function threadGrader({ endsFolder }: GraderOptions = {}, memoryMb?: number): Grader {
   let thread: Worker | undefined;
   const close = async () => {
     await thread?.terminate();
@@ -81,19 +109,18 @@ export function threadGrader(memoryMb?: number): Grader {
         // The thread runs this same command, whether that is the sources' bundle or the installed one.
         const started = new Worker(process.argv[1] ?? '', {
           argv: ['grade'],
-          workerData: THREAD,
+          workerData: { role: THREAD, endsFolder },
           resourceLimits: { maxOldGenerationSizeMb: memoryMb },
         });
         await once(started, 'message');
         thread = started;
       }
-      const signal = AbortSignal.timeout(Math.ceil(seconds * 1000));
       try {
         thread.postMessage(task);
-        return (await once(thread, 'message', { signal }))[0];
+        return await outcomeOf(thread, seconds);
       } catch (error) {
         if (!(error instanceof Error)) throw error;
-        const isLate = signal.aborted;
+        const isLate = error.name === 'AbortError';
         await close();
         return {
           refused: isLate ? { reason: 'time', about: `${seconds} s` } : { reason: 'crash', about: error.message },

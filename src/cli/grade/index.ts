@@ -1,3 +1,7 @@
+import { randomUUID } from 'node:crypto';
+import { rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { gradebookCsv } from '../../classroom/gradebook/gradebook';
 import { GradebookError, gradebookMessages } from '../../classroom/gradebook/messages';
 import { csvOf } from '../../classroom/roster/csv';
@@ -15,15 +19,26 @@ import { LANGUAGE, languageOf } from '../language-option';
 import { locate } from '../locate-lab';
 import { type ClassOptions, gradeClass } from './gradebook';
 import { gradebookJson, gradebookText } from './gradebook-report';
-import { defaultJobs, type Grader, gradeAll, isGradingThread, serveGrading, threadGrader } from './graders';
+import {
+  defaultJobs,
+  type Grader,
+  type GraderOptions,
+  gradeAll,
+  isGradingThread,
+  serveGrading,
+  threadGrader,
+} from './graders';
 import { readSubmissions } from './inputs';
 import { jsonLine, printable, textLine } from './report';
 import { GRADING_PROCESS } from './server/endpoint';
 
 /** `quorate grade`: what the class page does, without a browser. Exits with 1 if a result is refused, pending or not verified. */
-export async function gradeCommand(args: readonly string[], makeGrader: () => Grader = threadGrader): Promise<number> {
+export async function gradeCommand(
+  args: readonly string[],
+  makeGrader: (options: GraderOptions) => Grader = threadGrader,
+): Promise<number> {
   if (isGradingThread()) return serveGrading();
-  if (process.env[GRADING_PROCESS]) return (await import('./server/grading-process')).gradeForServer();
+  if (process.env[GRADING_PROCESS]) return (await import('./server/grading-process')).gradeForServer(args[0]);
 
   const { values, positionals } = parseArguments(args, {
     csv: { type: 'boolean', default: false },
@@ -44,7 +59,8 @@ export async function gradeCommand(args: readonly string[], makeGrader: () => Gr
     throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
   if (limit !== undefined && !(limit > 0 && limit <= LIMIT_SECONDS_MAX))
     throw new CliError(`--limit takes seconds up to ${LIMIT_SECONDS_MAX}, not "${values.limit}"`);
-  const graders = Array.from({ length: jobs }, () => makeGrader());
+  const endsFolder = join(tmpdir(), `quorate-steps-${randomUUID()}`);
+  const graders = Array.from({ length: jobs }, () => makeGrader({ endsFolder }));
   const isGradebook = values.gradebook || (values.course ?? values.roster ?? values.class) !== undefined;
   try {
     const graded = await (isGradebook ? printGradebook : printLab)(
@@ -62,6 +78,8 @@ export async function gradeCommand(args: readonly string[], makeGrader: () => Gr
     if (error instanceof GradebookError) throw new CliError(error.text[language]);
     if (!(error instanceof LabError)) throw error;
     throw new CliError(error.problems.map((problem) => problemText(problem, language)).join('\n'));
+  } finally {
+    rmSync(endsFolder, { recursive: true, force: true });
   }
 }
 

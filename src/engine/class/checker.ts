@@ -63,8 +63,13 @@ export const answers = {
     }
   },
   label: labelOf,
-  check: async (files: LabFiles, text: string, regrade: boolean, history: LabHistory<string | LabFiles>) =>
-    checkText(stage, files, text, { regrade, history: await withFiles(history, filesOf) }),
+  check: async (
+    files: LabFiles,
+    text: string,
+    regrade: boolean,
+    history: LabHistory<string | LabFiles>,
+    onPartReplayed?: () => void,
+  ) => checkText({ ...stage, onPartReplayed }, files, text, { regrade, history: await withFiles(history, filesOf) }),
   claim: async (files: LabFiles, text: string, history: LabHistory<string | LabFiles>) => ({
     recorded: await claimOf(stage, files, text, await withFiles(history, filesOf)),
   }),

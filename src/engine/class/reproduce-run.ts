@@ -29,9 +29,11 @@ const TIME_LIMIT_MS = 60_000;
 
 /** Ends a replay that takes too long in the student's own worker, which cannot be terminated from outside. */
 export function watchdog(): ReplayObserver {
-  const end = downloads.workingTime() + TIME_LIMIT_MS;
+  let end: number | undefined;
   return {
     onWorld() {
+      // The start comes first, and may need a week of earlier steps.
+      end ??= downloads.workingTime() + TIME_LIMIT_MS;
       if (downloads.workingTime() > end) throw new RefusalError('time');
     },
   };

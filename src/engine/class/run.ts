@@ -90,16 +90,24 @@ const start = z.object({
   shared: z.optional(z.boolean()),
   restored: z.optional(z.boolean()),
 });
-const legs = z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX));
+export const legsSchema = z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX));
 
 /** A part of a lab with steps, up to the moment when the student went on. */
-const earlierWork = z.object({ run: z.object({ start, legs }), worldPrint: z.string(), outcome: outcomeSchema });
+const earlierWork = z.object({
+  start,
+  /** Of the first leg. */
+  release: z.optional(releaseSchema),
+  /** Compressed, since every later result has them again. */
+  legs: z.string(),
+  worldPrint: z.string(),
+  outcome: outcomeSchema,
+});
 
 export type EarlierWork = z.infer<typeof earlierWork>;
 
 export const runSchema = z.object({
   start: z.extend(start, { earlier: z.optional(z.array(earlierWork).check(z.minLength(1), z.maxLength(PARTS_MAX))) }),
-  legs,
+  legs: legsSchema,
 });
 
 /** Format 2 is for runs with the current tools, and for nothing else. */

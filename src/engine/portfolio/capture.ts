@@ -10,13 +10,13 @@ import { slotOf } from '../persistence/lab-progress';
 import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
+import { type SplitRun, splitRun } from '../steps/split-run';
 import type { Checkpoint } from '../timeline/checkpoints';
-import { isExamUnderWay, isOwn, stateOf, stepsOf } from './lab-work';
+import { isExamUnderWay, isOwn, type LabWork, stateOf, stepsOf } from './lab-work';
 import { bestOf, gradeAttempts, keepResults, signed } from './results';
 
 /** A lab's work in a few kB. Replaying it gives the world back. */
-export interface CapturedRun {
-  readonly code: string;
+export interface CapturedRun extends SplitRun {
   readonly mark?: unknown;
 }
 
@@ -75,18 +75,27 @@ export async function captureLab(
 
   const loaded = await stage.lab(state.world);
   const isTestOpen = !state.exam?.passed && Boolean(loaded?.trials?.length);
-  const run = state.moment && runOf(state.moment);
+  const whole = state.moment && runOf(state.moment);
+  const [run, earlier] = whole ? splitRun(whole) : [];
   const mark = isOccupied ? undefined : entryOf(progress.marks, lab);
   return {
     isOccupied,
     mayBeDrill: loaded?.display?.(state.world).isDrill ?? loaded?.display?.(state.world).hasTasks,
     // The test runs only where the required goals are met, which gives a rank of at least 1.
-    results: best.map((result) => ({ ...result, work: workIn(result), isUntested: isTestOpen && result.rank >= 1 })),
-    run: run ? { code: await lectureCode(run, state.world, stage), mark } : undefined,
+    results: best.map((result) => ({
+      ...result,
+      work: workIn(result, state),
+      isUntested: isTestOpen && result.rank >= 1,
+    })),
+    run: run ? { code: await lectureCode(run, state.world, stage), earlier, mark } : undefined,
   };
 }
 
-function workIn({ text }: KeptResult): string | undefined {
+function workIn({ text }: KeptResult, { exam }: LabWork): string | undefined {
   const { run }: Result = JSON.parse(text);
-  return run ? printOf(stepsOf(run)) : undefined;
+  if (!run) return undefined;
+
+  // With a week's input, it is too large to send at every pause. A built-in lab isn't corrected, so only its test matters.
+  if (run.start.earlier) return printOf(exam?.faults.filter(({ verdict }) => verdict === 'passed').length ?? 0);
+  return printOf(stepsOf(run));
 }

@@ -17,6 +17,7 @@ import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage';
 import { stageWithOwnStart } from '../revisions/own-start';
+import { wholeCode } from '../steps/split-run';
 import type { CapturedRun } from './capture';
 import { type Portfolio, packPortfolio, readPortfolio } from './file';
 import { compare, hasWork, stateOf } from './lab-work';
@@ -51,7 +52,7 @@ export async function catchUp(
 
   let { open, backups, marks } = saved;
   for (const captured of runs) {
-    const lecture = recover(RefusalError, null, () => readAs(lectureSchema, captured.code));
+    const lecture = recover(RefusalError, null, () => readAs(lectureSchema, wholeCode(captured)));
     const lab = lecture?.run.start.lab;
     if (!lecture || !lab || !hasWork({ moment: momentOf(lecture.run) })) continue;
 

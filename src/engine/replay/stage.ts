@@ -1,6 +1,7 @@
 import type { World } from '../../world/world';
 import type { LabSession } from '../labs/lab-session';
 import type { LabCatalogue, LabPort, SimulationFactory } from '../ports';
+import type { KnownEnds } from '../steps/known-ends';
 import type { StartWorlds } from '../worlds/start-worlds';
 import type { Start } from './input-log';
 
@@ -12,6 +13,10 @@ export interface Stage {
   readonly start: (start: Start) => Promise<World>;
   /** The lab that a world belongs to. */
   readonly lab: (world: World) => Promise<LabPort | null>;
+  /** For a lab with steps. By default, a few are kept in memory. */
+  readonly ends?: KnownEnds;
+  /** An earlier part of such a lab has been replayed, so the next gets a time limit of its own. */
+  readonly onPartReplayed?: () => void;
 }
 
 /** A stage with an engine's own start worlds and labs. Replays on it leave the engine's present world alone. */

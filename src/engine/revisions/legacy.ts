@@ -27,9 +27,9 @@ const releasedLabs = async (id: string) => (await import('../../lab/format/relea
 /** Every release that a result says it was worked on in, the earliest first. */
 export const releasesOf = (result: Result): string[] => [...(result.run?.legs ?? []), result].map(releaseOf);
 
-/** The earliest of them that is not this one. */
+/** The earliest that is not this one, among those and the releases of the earlier steps. */
 export const otherReleaseOf = (result: Result): string | undefined =>
-  releasesOf(result).find((release) => release !== RELEASE);
+  [...(result.run?.start.earlier ?? []).map(releaseOf), ...releasesOf(result)].find((release) => release !== RELEASE);
 
 /** The built-in lab that a run began in, if an earlier release began it. */
 export async function releasedLabOf({ start: { lab }, legs: [first] }: Run): Promise<LabFiles | undefined> {

@@ -1,41 +1,46 @@
 /** The start of a part that was begun on the student's own machines. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Lab } from '../../lab/format/model';
 import { canFollow, entered, obstaclesToBegin, obstaclesToLeave } from '../../lab/steps/enter';
+import { loadCodeOf } from '../../lab/worlds/store';
 import type { World } from '../../world/world';
 import { reproduceRun } from '../class/reproduce-run';
-import type { EarlierWork, Run } from '../class/run';
+import type { EarlierWork } from '../class/run';
 import type { LabPort } from '../ports';
 import type { Start } from '../replay/input-log';
 import { ReplayError } from '../replay/player';
 import type { Stage } from '../replay/stage';
+import { endsInMemory, keyOf } from './known-ends';
 import { ownStart } from './own-starts';
-
-/** Each is several megabytes. */
-const ENDS_KEPT = 8;
-
-/** Where earlier work has led, by its hash. A student's next result has the same earlier work, and a little more. */
-const ends = new Map<string, World>();
+import { unpackLegs } from './packed-legs';
 
 async function endOf(stage: Stage, earlier: readonly EarlierWork[]): Promise<World> {
-  // Another student must not be able to make up input with the same key.
-  const key = bytesToHex(sha256(utf8ToBytes(JSON.stringify(earlier))));
-  const end = ends.get(key) ?? (await replayed(stage, earlier));
+  const { ends = endsInMemory } = stage;
+  const key = keyOf(earlier);
+  const known = ends.get(key);
+  if (known) {
+    // Another thread may have made it.
+    await loadCodeOf(known);
+    return known;
+  }
 
-  ends.delete(key);
+  const end = await replayed(stage, earlier);
   ends.set(key, end);
-  for (const oldest of [...ends.keys()].slice(0, -ENDS_KEPT)) ends.delete(oldest);
+  stage.onPartReplayed?.();
   return end;
 }
 
 async function replayed(stage: Stage, earlier: readonly EarlierWork[]): Promise<World> {
-  const { run, worldPrint, outcome } = earlier.at(-1) as EarlierWork;
-  const before = earlier.slice(0, -1);
-  const whole: Run = { ...run, start: { ...run.start, ...(before.length > 0 && { earlier: before }) } };
+  const { start: own, legs, worldPrint, outcome } = earlier.at(-1) as EarlierWork;
+  const start = { ...own, earlier: earlier.length > 1 ? earlier.slice(0, -1) : undefined };
+  const world = await (start.earlier ? carriedStart(stage, start) : stage.start(start));
 
-  const made = await reproduceRun(whole, worldPrint, { stage, recorded: outcome, settle: true, observe: () => ({}) });
-  return made.closed;
+  const { closed } = await reproduceRun({ start, legs: unpackLegs(legs) }, worldPrint, {
+    stage: { ...stage, start: async () => world },
+    recorded: outcome,
+    settle: true,
+    observe: () => ({}),
+  });
+  return closed;
 }
 
 function labIn(port: LabPort | null, world: World): Lab {
@@ -49,8 +54,7 @@ export async function carriedStart(stage: Stage, start: Start, port?: LabPort): 
   const { earlier = [], lab: id, seed } = start;
   const own = ownStart(start);
   if (earlier.length === 0 || id === null) throw new ReplayError('the earlier work is missing');
-  if (!start.shared && earlier.some(({ run }) => run.start.shared))
-    throw new ReplayError('the earlier work was shared');
+  if (!start.shared && earlier.some((work) => work.start.shared)) throw new ReplayError('the earlier work was shared');
 
   const end = own ?? (await endOf(stage, earlier));
   const inLab = { ...end, lab: { id, reached: {}, seed } };

@@ -11,6 +11,7 @@ import { slotOf } from '../persistence/lab-progress';
 import type { Requests } from '../protocol';
 import { isUntouched, type Origin, type Start } from '../replay/input-log';
 import { type RecordedOutcome, recordOutcome } from '../replay/outcome';
+import { packLegs } from './packed-legs';
 import { stampOpenPart } from './stamps';
 
 async function labOf(engine: Engine, id: string | null, world: World): Promise<Lab> {
@@ -21,7 +22,8 @@ async function labOf(engine: Engine, id: string | null, world: World): Promise<L
 
 function startAfter({ start: { earlier = [], ...start }, legs }: Run, closed: World, outcome: RecordedOutcome): Start {
   const { revision, setup, ...common } = start;
-  return { ...common, earlier: [...earlier, { run: { start, legs }, worldPrint: printOf(closed), outcome }] };
+  const work = { start, release: legs[0]?.release, legs: packLegs(legs), worldPrint: printOf(closed), outcome };
+  return { ...common, earlier: [...earlier, work] };
 }
 
 /** Opens the part `id` for the present learner, with `world` as its start. */

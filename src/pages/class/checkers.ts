@@ -23,12 +23,13 @@ export interface Grading {
 /** A worker that handles one request at a time. It is replaced when it times out or fails. */
 export class Checker {
   #worker: Connection<CheckerRequests> | null = null;
+  #cancelLimit = () => {};
 
   /** Rejects with RefusalError. */
   ask<Name extends keyof CheckerRequests>(seconds: number, name: Name, ...params: Parameters<CheckerRequests[Name]>) {
     this.#worker ??= remote(startWorker('checker'));
     const call = this.#worker.calls[name] as (...params: unknown[]) => Promise<unknown>;
-    const cancelLimit = setTimeLimit(() => this.end(new RefusalError('time', `${seconds} s`)), seconds * 1000);
+    this.#startLimit(seconds);
 
     return call(...params)
       .catch((error: Error) => {
@@ -38,7 +39,12 @@ export class Checker {
         this.end(refusal);
         throw refusal;
       })
-      .finally(cancelLimit) as ReturnType<CheckerRequests[Name]>;
+      .finally(() => this.#cancelLimit()) as ReturnType<CheckerRequests[Name]>;
+  }
+
+  #startLimit(seconds: number): void {
+    this.#cancelLimit();
+    this.#cancelLimit = setTimeLimit(() => this.end(new RefusalError('time', `${seconds} s`)), seconds * 1000);
   }
 
   async grade(submission: Submission, { lab, seconds, regrade }: Grading, entries: Entries): Promise<Submission> {
@@ -46,10 +52,11 @@ export class Checker {
     // Read the name first, so that a run that times out still shows whose it is.
     const labelled = await orRefused(() => this.ask(limit, 'label', submission.text));
     const history = await historyOf(entries, lab.id);
+    const onPartReplayed = () => this.#startLimit(limit);
     const checked =
       'refused' in labelled
         ? {}
-        : await orRefused(() => this.ask(limit, 'check', lab.files, submission.text, regrade, history));
+        : await orRefused(() => this.ask(limit, 'check', lab.files, submission.text, regrade, history, onPartReplayed));
     const outcome: Partial<Submission> = { ...labelled, ...checked };
     if (!outcome.label || outcome.refused?.reason !== 'crash') return withOutcome(submission, outcome, limit);
 

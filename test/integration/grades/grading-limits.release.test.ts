@@ -4,6 +4,7 @@ import { RECORD, valuesUnder } from '../../../src/classroom/grades/keys';
 import { localGrader } from '../../../src/cli/grade/graders';
 import { startGrading } from '../../../src/cli/grade/server/supervisor';
 import { resultDigest } from '../../../src/engine/class/digest';
+import { temporaryFile } from '../../cases/quorate';
 import { servedClass } from './served-class';
 import { notesLab, typedResult } from './typed-result';
 
@@ -21,7 +22,7 @@ async function gradedClass() {
   // The supervisor forks the command that it runs in.
   const { argv, execPath } = process;
   process.argv = [execPath, resolve('bin/quorate.mjs')];
-  const stop = startGrading(store, () => {});
+  const stop = startGrading(store, `${temporaryFile('class.db', '')}-steps`, () => {});
   onTestFinished(() => {
     stop();
     process.argv = argv;

@@ -1,51 +1,16 @@
 // A student goes through a lab with steps, and an instructor grades what they hand in.
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { checkResult } from '../../../src/engine/class/check';
-import { handIn } from '../../../src/engine/class/hand-in';
-import { type Result, resultSchema, sealed } from '../../../src/engine/class/result';
+import { type Result, sealed } from '../../../src/engine/class/result';
 import type { Run } from '../../../src/engine/class/run';
-import { labCatalogue } from '../../../src/engine/labs/catalogue';
-import type { WorldStore } from '../../../src/engine/persistence/world-store';
 import { stageOf } from '../../../src/engine/replay/stage';
 import { simulations } from '../../../src/engine/simulations';
-import { Workspace } from '../engine/workspace';
-import { dayCatalogue, NEW_ADDRESS } from './day';
+import { packLegs, unpackLegs } from '../../../src/engine/steps/packed-legs';
+import type { Workspace } from '../engine/workspace';
+import { NEW_ADDRESS } from './day';
+import { goOn, open, reachLastExercise, resultOf } from './student';
 
 const COPY = { ko: '내 머신', en: 'My machines' };
-
-async function open(store?: WorldStore): Promise<Workspace> {
-  const course = dayCatalogue();
-  const parts = course.parts.map((part) => ({ id: part.id, title: part.title, world: '', prepared: true, part }));
-  const page = await Workspace.open(
-    'bare',
-    ['node1'],
-    store,
-    labCatalogue(parts, (id) => course.files(id)),
-  );
-  onTestFinished(() => page.engine.close());
-
-  if (!store) await page.enter('lab.open', { lab: 'day--notes--slides' });
-  return page;
-}
-
-const goOn = (page: Workspace, lab: string) => page.enter('step.goOn', { lab });
-
-/** Through the first step and the second one's slides, with a file that no checkpoint has. */
-async function reachLastExercise(page: Workspace): Promise<void> {
-  await page.type(0, 'mkdir notes; echo mine > own');
-  await goOn(page, 'day--notes');
-  await page.type(0, 'touch notes/today');
-  await goOn(page, 'day--address--slides');
-  await page.type(0, 'rm -rf notes; touch plan');
-  expect(await goOn(page, 'day--address')).toEqual([]);
-}
-
-async function resultOf({ engine }: Workspace): Promise<Result> {
-  await engine.labLoaded();
-  const { file, refused } = await handIn(engine, stageOf(engine, simulations), 'Student', true);
-  expect(refused).toBeNull();
-  return resultSchema.parse(JSON.parse(file));
-}
 
 async function grade({ engine }: Workspace, result: Result) {
   const stage = stageOf(engine, simulations);
@@ -59,7 +24,7 @@ test("each exercise is graded on the student's machines, and later destruction c
   expect(page.file('node1', '/root/own')).toBe('mine\n');
 
   const last = await resultOf(page);
-  expect(last.run?.start.earlier?.map(({ run }) => run.start.lab)).toEqual([
+  expect(last.run?.start.earlier?.map(({ start }) => start.lab)).toEqual([
     'day--notes--slides',
     'day--notes',
     'day--address--slides',
@@ -94,7 +59,12 @@ test.each([
   await page.type(0, 'mkdir -p notes; touch notes/today');
   const result = await resultOf(page);
 
-  const run: Run = JSON.parse(JSON.stringify(result.run).replace(typed, forged));
+  const forge = (legs: string) => packLegs(JSON.parse(JSON.stringify(unpackLegs(legs)).replace(typed, forged)));
+  const { start, legs } = result.run as Run;
+  const run = {
+    start: { ...start, earlier: start.earlier?.map((work) => ({ ...work, legs: forge(work.legs) })) },
+    legs,
+  };
   await expect(grade(page, sealed({ ...result, run }))).rejects.toThrow(reason);
 });
 

@@ -12,14 +12,15 @@ const MEMORY_MB = 512;
 const DEATHS_MAX = 3;
 
 /** The class server's child process. It ends with the server, however that ends. */
-export async function gradeForServer(): Promise<number> {
+export async function gradeForServer(endsFolder?: string): Promise<number> {
   if (!process.connected) return 0;
   process.on('disconnect', () => process.exit());
 
   const supervisor: Supervisor = wrap<Supervisor>(endpointOf(process));
   const options = { jobs: defaultJobs(), suspects: await supervisor.suspects() };
   const reported = new Set<string>();
-  return new ClassGrading(supervisor, labCatalogue(), () => supervisedGrader(supervisor), options).run((error) => {
+  const makeGrader = () => supervisedGrader(supervisor, threadGrader({ endsFolder }, MEMORY_MB));
+  return new ClassGrading(supervisor, labCatalogue(), makeGrader, options).run((error) => {
     const { message, stack } = error as Error;
     // The server itself reports that it can't write.
     if (message !== 'storage' && !reported.has(message)) process.stderr.write(`${stack}\n`);
@@ -27,8 +28,7 @@ export async function gradeForServer(): Promise<number> {
   });
 }
 
-function supervisedGrader(supervisor: Supervisor): Grader {
-  const thread = threadGrader(MEMORY_MB);
+function supervisedGrader(supervisor: Supervisor, thread: Grader): Grader {
   return {
     close: thread.close,
     async grade(task, seconds) {

@@ -20,7 +20,7 @@ export interface Supervisor extends ClassSource {
  * Keeps a grading process running, and returns the function that stops it. A thread would not do: one that runs out of memory
  * can take its whole process with it.
  */
-export function startGrading(store: ClassStore, onRestart: () => void): () => void {
+export function startGrading(store: ClassStore, endsFolder: string, onRestart: () => void): () => void {
   const unfinished = new Map<string, number>();
   const supervisor: Supervisor = {
     ...classSource(store, labCatalogue()),
@@ -44,7 +44,7 @@ export function startGrading(store: ClassStore, onRestart: () => void): () => vo
   };
   const start = () => {
     // It runs this same command, whether that is the sources' bundle or the installed one.
-    child = fork(process.argv[1] ?? '', ['grade'], {
+    child = fork(process.argv[1] ?? '', ['grade', endsFolder], {
       env: { ...process.env, [GRADING_PROCESS]: '1' },
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

@@ -22,8 +22,11 @@ let capturedAt = 0;
 let packedAt = 0;
 let isUrgent = false;
 
-const standingOf = ({ view: { lab } }: Session) =>
-  `${lab?.id} ${lab?.isOver} ${lab?.withheld} ${lab?.exam?.passed} ${lab?.verdicts.map(({ verdict, credit }) => verdict === 'met' || credit)}`;
+function standingOf({ view: { lab } }: Session): string {
+  const goals = lab?.verdicts.map(({ verdict, credit }) => verdict === 'met' || credit);
+  const trials = lab?.exam?.faults.map(({ verdict }) => verdict);
+  return `${lab?.id} ${lab?.isOver} ${lab?.withheld} ${lab?.exam?.passed} ${goals} ${trials}`;
+}
 
 /** The student may be about to leave. */
 export function captureSoon(): void {
