@@ -11,8 +11,8 @@ export const LIMITS = {
   statusBytes: 16_000,
   /** A result, or a copy of a cluster. */
   runBytes: 2_000_000,
-  /** A student's work file, or the course. */
-  fileBytes: 8_000_000,
+  /** A student's work file, or the course. The whole course's machines alone take over 4 MB. */
+  fileBytes: 16_000_000,
   resultsPerStudent: 1_000,
   resultBytesPerStudent: 50_000_000,
   /** The runs and work files of all of a student's browsers. */

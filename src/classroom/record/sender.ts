@@ -82,11 +82,13 @@ export class RecordSender {
     if (errors.length > 0) throw errors[0];
   }
 
-  /** The work file has the course's progress too, and spares another computer the replay of every run. */
-  async captureWorkFile(): Promise<void> {
+  /** The work file has the course's progress too, and spares another computer the replay of every run. Returns its size. */
+  async captureWorkFile(): Promise<number> {
     await this.releaseResults();
     const part = this.#newPart('work', '');
-    await this.#addPart(part, await this.workspace.pack());
+    const file = await this.workspace.pack();
+    await this.#addPart(part, file);
+    return file.length;
   }
 
   /** Call when a lab may have been corrected. */

@@ -14,12 +14,15 @@ const RUN_MS_MAX = 10_000;
 /** Packing every lab's world takes longer. */
 const WORK_PAUSE_MS = 3_000;
 const WORK_MS = 120_000;
+/** A larger file waits longer in proportion. After a week in a lab with steps, packing takes seconds. */
+const USUAL_WORK_BYTES = 1_000_000;
 /** For so long after the student's input, events in the cluster count as its effects. A failing resource has events for ever. */
 const EFFECTS_MS = 120_000;
 
 let touchedAt = 0;
 let capturedAt = 0;
 let packedAt = 0;
+let packedBytes = 0;
 let isUrgent = false;
 
 function standingOf({ view: { lab } }: Session): string {
@@ -86,13 +89,14 @@ export async function captureWork(member: Member): Promise<void> {
   const { sender } = recordOf(member);
   const now = Date.now();
   const wait = now < touchedAt + PAUSE_MS ? RUN_MS_MAX : RUN_MS;
+  const workWait = WORK_MS * Math.max(1, packedBytes / USUAL_WORK_BYTES);
   if (useSession.getState().entering) return;
 
   // The work file comes before runs that aren't urgent, since a lab whose capture keeps failing is always due.
   const isRunUrgent = isUrgent && sender.hasChanges;
-  if (!isRunUrgent && !useLive.getState().isWorkPacked && isAtRest() && now >= packedAt + WORK_MS) {
+  if (!isRunUrgent && !useLive.getState().isWorkPacked && isAtRest() && now >= packedAt + workWait) {
     packedAt = now;
-    await sender.captureWorkFile();
+    packedBytes = await sender.captureWorkFile();
     showRecordState();
     useLive.setState({ isWorkPacked: touchedAt < now });
   } else if (isRunUrgent || (sender.hasChanges && now >= capturedAt + wait)) {
