@@ -12,7 +12,7 @@ import type { ReplayObserver } from '../replay/player';
 import type { Stage } from '../replay/stage';
 import { onStart, ownStartOf } from '../revisions/own-start';
 import { refuseSittingCopy } from '../sittings/access';
-import { isSlides } from '../steps/slides';
+import { isSlides } from '../steps/whereabouts';
 import { codeOf } from './code';
 import { orRefused, type Refusal } from './refusal';
 import { watchdog } from './reproduce-run';

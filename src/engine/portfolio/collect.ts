@@ -12,7 +12,7 @@ import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { labIdOf } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage';
-import { isSlides } from '../steps/slides';
+import { isSlides } from '../steps/whereabouts';
 import { collectClusters } from './clusters';
 import { markWithTest } from './completion';
 import { packPortfolio } from './file';

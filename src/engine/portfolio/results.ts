@@ -13,7 +13,7 @@ import { migrateStored } from '../persistence/migrate-stored';
 import type { KeptResult, WorldStore } from '../persistence/world-store';
 import { labIdOf } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
-import { isSlides } from '../steps/slides';
+import { isSlides } from '../steps/whereabouts';
 import { earlierAttempts, hasWork, isExamUnderWay, type LabWork } from './lab-work';
 
 /** Between attempts with equal goals, a passed test decides. Running every lab's test again would take minutes. */

@@ -9,6 +9,10 @@ export type Stamp = 'begunAt' | 'usedAt';
 export const partNamed = (labs: readonly LabSummary[], id: string | null): Part | undefined =>
   labs.find((lab) => lab.id === id)?.part;
 
+/** Slides earn nothing, so they have no result. */
+export const isSlides = (labs: readonly LabSummary[], id: string | null): boolean =>
+  partNamed(labs, id)?.kind === 'slides';
+
 export const partsIn = (labs: readonly LabSummary[], of: string): Part[] =>
   labs.flatMap(({ part }) => (part?.of === of ? part : []));
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { refusalText } from '../../../classroom/roster/refusal-messages';
 import type { HandedIn } from '../../../engine/class/hand-in';
-import { isSlides } from '../../../engine/steps/slides';
+import { isSlides } from '../../../engine/steps/whereabouts';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { fullPointsReason } from '../../../lab/grading/full-points';
 import { isFullMarks } from '../../../lab/grading/grade';

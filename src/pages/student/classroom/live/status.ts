@@ -1,5 +1,6 @@
 import { type Grades, LIMITS, type RunSummary, type Status, type ToldGrade } from '../../../../classroom/live/protocol';
 import { isExamCopy } from '../../../../engine/policy/attempt-policy';
+import { partsIn } from '../../../../engine/steps/whereabouts';
 import type { LabView, PublicView } from '../../../../engine/view';
 import { entryOf } from '../../../../kernel/records';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../../lab/grading/display';
@@ -68,7 +69,7 @@ export function labSummary(lab: LabView): RunSummary {
 }
 
 function stepOf({ of, step, kind }: Part) {
-  const steps = useSession.getState().view.labs.flatMap(({ part }) => (part?.of === of ? part.step : []));
+  const steps = partsIn(useSession.getState().view.labs, of).map((part) => part.step);
   return { number: [...new Set(steps)].indexOf(step) + 1, kind };
 }
 
