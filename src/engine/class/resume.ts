@@ -2,6 +2,7 @@ import { labRevision } from '../../lab/format/revision';
 import type { Engine } from '../engine';
 import { labIdOf } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
+import { asBegun } from '../revisions/first-format';
 import { sharesStart } from '../revisions/legacy';
 import { moveRun } from '../revisions/move-run';
 import { stageWithOwnStart } from '../revisions/own-start';
@@ -30,7 +31,7 @@ export async function resume(
   if (result.lab !== labIdOf(lab)) return 'nothing-new';
 
   const { start } = await lineageOf(result, files, stage);
-  const hasOtherStart = start ? !sharesStart(start, files) : result.run.start.setup !== undefined;
+  const hasOtherStart = start ? !sharesStart(start, asBegun(files, result.run)) : result.run.start.setup !== undefined;
   if (hasOtherStart && !isSameLab) return 'nothing-new';
 
   const ownInput = here && inputOf(here);
