@@ -148,7 +148,7 @@ test('the workspace has room on a laptop and on a phone, in either language', as
   await page.locator('.site-workspace').click();
   await expect(page.locator('[data-machine="node1"] .xterm-rows')).toContainText('1025');
   expect(await columns()).toBeGreaterThanOrEqual(80);
-  await find('timeline', /^Timeline Layout/);
+  await find('timeline', /^Time controls and timeline/);
   await find('korean', /한국어/);
   await expect(page.getByRole('region', { name: '타임라인' })).toBeVisible();
 
