@@ -206,6 +206,9 @@ export class InputLog {
       get command() {
         return port.command;
       },
+      get job() {
+        return port.job;
+      },
       get blockedSince() {
         return port.blockedSince;
       },

@@ -161,9 +161,11 @@ export class Terminals {
 
   /** Those whose foreground job wouldn't go on in another world. */
   get busy(): Pick<TerminalPort, 'machine' | 'command'>[] {
-    return [...this.#open.values()]
-      .map(({ port }) => port)
-      .filter(({ command, resumption }) => command !== '' && !resumption?.watcher);
+    return [...this.#open.values()].flatMap(({ port }) => {
+      // A program that waits for keys, such as an editor, is no running command.
+      const command = port.command || port.job?.program;
+      return command && !port.resumption?.watcher ? { machine: port.machine, command } : [];
+    });
   }
 
   /** The running commands that aren't blocked on output. The clock fast-forwards for these. */

@@ -96,6 +96,15 @@ test('a service that the student had removed before the exercise is not asked fo
   expect((await grade(page, await resultOf(page))).score.passed).toBe(true);
 });
 
+test('an open editor is named before going on, and a prompt is not', async () => {
+  const page = await open();
+  await page.type(0, 'true');
+  expect(await page.ask('step.running', null)).toEqual([]);
+
+  await page.type(0, 'vi notes');
+  expect(await page.ask('step.running', null)).toEqual([{ kind: 'job', machine: 'node1', command: 'vi' }]);
+});
+
 test('a link opens the part that was used last, and never a checkpoint', async () => {
   const page = await open();
   const follow = async (lab: string) => {
