@@ -2,6 +2,7 @@ import { type Action, Actions, type TabNode, type TabSetNode } from 'flexlayout-
 import { useEffect, useRef } from 'react';
 import { act, onShowTerminal, onShowTopology } from '../../shared/state/actions';
 import { afterPaint } from '../../shared/state/after-paint';
+import { isCarriedOn } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
 import { focusVisibleTerminal, terminalOf } from '../../shared/terminals/pool';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
@@ -70,7 +71,8 @@ export function Dock() {
     // picked one or started typing: the lab loads some time after its machines show a prompt.
     const stays =
       chosen.current === true || isBrowserInFront() || terminalOf(useSession.getState().activeMachine).hasUserInput;
-    if (startedFresh && !stays) act.showTerminal(firstMachineOf(useSession.getState().view) ?? labMachine);
+    if (startedFresh && !stays && !isCarriedOn())
+      act.showTerminal(firstMachineOf(useSession.getState().view) ?? labMachine);
     else if (chosen.current === false && document.activeElement === document.body) focusVisibleTerminal();
     chosen.current = null;
   }, [labMachine, startedFresh]);
