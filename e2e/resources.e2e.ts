@@ -53,7 +53,7 @@ for (const [language, theme] of [
 
     await expect(chip).toHaveAttribute('data-state', 'started', { timeout: 60_000 });
     await expect(chip).toHaveAttribute('data-machine', 'node1');
-    await expect(chip).toContainText('192.168.90.50');
+    await expect(chip).toHaveAccessibleName(/192\.168\.90\.50/);
     await expect(sentence).toContainText(text.stays, { timeout: 30_000 });
     await expect(why.getByRole('table', { name: text.scores }).locator('thead .is-chosen')).toContainText('node1');
 
