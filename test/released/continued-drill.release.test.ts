@@ -5,7 +5,7 @@ import { builtInCauses } from '../../src/drills/library';
 import { labOfCode } from '../../src/drills/link';
 import { releasedDrills } from '../../src/drills/released/revisions';
 import { handIn } from '../../src/engine/class/hand-in';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import { labRevision } from '../../src/lab/format/revision';
 import { parseScript } from '../../src/simulation/scripts/script';
 import { temporaryFile } from '../cases/quorate';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { handIn } from '../../src/engine/class/hand-in';
 import { openRun } from '../../src/engine/replay/shared-run';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import type { LabFiles } from '../../src/lab/format/files';
 import { unpackZip } from '../../src/lab/format/pack';
 import { labAt } from '../../src/pages/class/lab-address';

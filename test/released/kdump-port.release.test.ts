@@ -4,7 +4,7 @@ import { readLabFiles } from '../../src/cli/labs';
 import { checkResult } from '../../src/engine/class/check';
 import { readAs } from '../../src/engine/class/code';
 import { resultSchema } from '../../src/engine/class/result';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import { simulations } from '../../src/engine/simulations';
 import { engineWith } from './specimens';
 

@@ -10,7 +10,7 @@ import { resultsOf } from '../../src/engine/class/work-results';
 import type { Engine } from '../../src/engine/engine';
 import { memoryStore } from '../../src/engine/persistence/stores';
 import { openRun, shareRun } from '../../src/engine/replay/shared-run';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import { RELEASE } from '../../src/kernel/release';
 import { releasedRevisions } from '../../src/lab/format/released-revisions';
 import { labRevision } from '../../src/lab/format/revision';

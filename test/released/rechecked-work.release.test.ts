@@ -5,7 +5,7 @@ import { RefusalError } from '../../src/engine/class/refusal';
 import { checkWork } from '../../src/engine/recheck/check-work';
 import type { RecheckOrder } from '../../src/engine/recheck/order';
 import type { ReplayObserver } from '../../src/engine/replay/player';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import { SLOW } from './grading';
 import { textOf } from './stored';
 import { Visit } from './visit';

@@ -11,7 +11,7 @@ import { Engine } from '../../src/engine/engine';
 import { labCatalogue } from '../../src/engine/labs/catalogue';
 import { ImportedLabs } from '../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../src/engine/persistence/stores';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import { simulations } from '../../src/engine/simulations';
 import type { LabFiles } from '../../src/lab/format/files';
 import { unpackZip } from '../../src/lab/format/pack';

@@ -6,7 +6,7 @@ import { type Result, sealed } from '../../src/engine/class/result';
 import { type Run, runOf } from '../../src/engine/class/run';
 import { typedSteps } from '../../src/engine/class/transcript';
 import { verify } from '../../src/engine/class/verify';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import { lineageOf } from '../../src/engine/revisions/registry';
 import { simulations } from '../../src/engine/simulations';
 import { RELEASE } from '../../src/kernel/release';

@@ -1,7 +1,7 @@
 // Up to 1.2.0, torn-disk began with a disk that didn't mount, and a repair brought the overwritten order back.
 import { test } from 'vitest';
 import { handIn } from '../../src/engine/class/hand-in';
-import { stageOf } from '../../src/engine/replay/stage';
+import { stageOf } from '../../src/engine/replay/stage-of';
 import { temporaryFile } from '../cases/quorate';
 import { expectGrades, SLOW } from './grading';
 import { textOf } from './stored';

@@ -1,5 +1,6 @@
 import { labCatalogue as engineCatalogue } from '../../engine/labs/catalogue';
-import { type Stage, stageOf } from '../../engine/replay/stage';
+import type { Stage } from '../../engine/replay/stage';
+import { stageOf } from '../../engine/replay/stage-of';
 import { simulationFactory } from '../../engine/simulation-factory';
 import { StartWorlds } from '../../engine/worlds/start-worlds';
 import type { World } from '../../world/world';

@@ -7,7 +7,7 @@ import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import type { WorldStore } from '../persistence/world-store';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { checkResult } from './check';
 import { readAs } from './code';

@@ -7,7 +7,7 @@ import { ImportedLabs } from '../persistence/imported-labs';
 import { migrateTest } from '../persistence/migrate-stored';
 import { memoryStore } from '../persistence/stores';
 import { authorOutage } from '../playback/author-trials';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { handIn } from './hand-in';
 

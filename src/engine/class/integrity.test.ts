@@ -17,7 +17,7 @@ import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import type { FromEngine, ToEngine } from '../protocol';
 import { openRun, shareRun } from '../replay/shared-run';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { checkResult } from './check';
 import { handIn } from './hand-in';

@@ -7,7 +7,7 @@ import { changeLearner } from '../labs/learners';
 import type { ImportedLabs } from '../persistence/imported-labs';
 import type { SimulationFactory } from '../ports';
 import { fingerprint } from '../replay/fingerprint';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { earlierScore } from './earlier-score';
 import { handIn } from './hand-in';
 import { type Lecture, readLecture, recordLecture } from './lecture';

@@ -92,18 +92,13 @@ const start = z.object({
 });
 export const legsSchema = z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX));
 
-/** A part of a lab with steps, up to the moment when the student went on. */
 const earlierWork = z.object({
   start,
-  /** Of the first leg. */
   release: z.optional(releaseSchema),
-  /** Compressed, since every later result has them again. */
   legs: z.string(),
   worldPrint: z.string(),
   outcome: outcomeSchema,
 });
-
-export type EarlierWork = z.infer<typeof earlierWork>;
 
 export const runSchema = z.object({
   start: z.extend(start, { earlier: z.optional(z.array(earlierWork).check(z.minLength(1), z.maxLength(PARTS_MAX))) }),

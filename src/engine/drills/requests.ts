@@ -19,7 +19,7 @@ import { type Run, runOf } from '../class/run';
 import type { Engine } from '../engine';
 import { seedOf } from '../labs/lab-switching';
 import { releaseOf } from '../replay/input-log';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { prepareDrill } from './prepare';
 import { taskAnswersOf } from './task-requests';
 import { endWarmUp, warmUp } from './warm-up';

@@ -12,7 +12,7 @@ import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import { previewUpdate } from '../portfolio/carry-over';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 
 const STUDENT = 'Student 54';

@@ -11,7 +11,7 @@ import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { ExplainerPort, Hint } from '../ports';
 import { type Branch, branchesOf, type Moment } from '../replay/input-log';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { sameExceptTime } from '../timeline/checkpoints';
 import { CauseRecord, finishedWorkId } from './cause-record';
 import { gradedWork } from './graded-work';

@@ -7,7 +7,7 @@ import { MistakeError } from '../../text/mistake';
 import type { EngineContext } from '../context';
 import { branchesOf } from '../replay/input-log';
 import { workOfSession } from '../replay/session-work';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { BackgroundJob } from './background-job';
 
 const job = new BackgroundJob();

@@ -10,7 +10,7 @@ import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { labCatalogue } from './catalogue';
 

@@ -5,7 +5,7 @@ import type { EngineContext } from '../context';
 import type { SimulationFactory } from '../ports';
 import type { RunbookAnswer } from '../protocol';
 import { workOfSession } from '../replay/session-work';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { BackgroundJob } from './background-job';
 
 const job = new BackgroundJob();

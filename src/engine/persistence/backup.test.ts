@@ -10,7 +10,7 @@ import { modeOf, showText } from '../labs/attempt';
 import { labCatalogue } from '../labs/catalogue';
 import { finish } from '../labs/finish';
 import { openRun, shareRun } from '../replay/shared-run';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { packBackup } from './backup';
 import { importWorld } from './import-world';

@@ -14,7 +14,7 @@ import { answer } from '../labs/answer';
 import { labCatalogue } from '../labs/catalogue';
 import { openRehearsal, rehearsalView } from '../rehearsal';
 import { openRun, shareRun } from '../replay/shared-run';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { ImportedLabs } from './imported-labs';
 import { memoryStore } from './stores';

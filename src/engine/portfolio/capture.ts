@@ -9,7 +9,7 @@ import type { ImportedLabs } from '../persistence/imported-labs';
 import { slotOf } from '../persistence/lab-progress';
 import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { type SplitRun, splitRun } from '../steps/split-run';
 import type { Checkpoint } from '../timeline/checkpoints';
 import { isExamUnderWay, isOwn, type LabWork, stateOf, stepsOf } from './lab-work';

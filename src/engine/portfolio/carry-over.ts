@@ -13,7 +13,7 @@ import { slotOf } from '../persistence/lab-progress';
 import type { LabState } from '../persistence/world-store';
 import type { Branch, Moment, Origin } from '../replay/input-log';
 import { labIdOf } from '../replay/lab-stage';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { sharesStart } from '../revisions/legacy';
 import { moveRun } from '../revisions/move-run';
 import { ownStartOf } from '../revisions/own-start';

@@ -15,7 +15,7 @@ import { markSchema } from '../persistence/portable';
 import { serializeWorld } from '../persistence/world-size';
 import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { stageWithOwnStart } from '../revisions/own-start';
 import { wholeCode } from '../steps/split-run';
 import type { CapturedRun } from './capture';

@@ -11,7 +11,7 @@ import { serializeWorld, WorldTooLargeError } from '../persistence/world-size';
 import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { labIdOf } from '../replay/lab-stage';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { isSlides } from '../steps/whereabouts';
 import { collectClusters } from './clusters';
 import { markWithTest } from './completion';

@@ -14,7 +14,7 @@ import { ImportedLabs } from '../persistence/imported-labs';
 import { markSchema, type PortableMark, STORED_KEYS } from '../persistence/portable';
 import { memoryStore } from '../persistence/stores';
 import type { LabState, WorldStore } from '../persistence/world-store';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { collectWork } from './collect';
 import { type Portfolio, readPortfolio } from './file';

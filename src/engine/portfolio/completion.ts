@@ -4,7 +4,7 @@ import { scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
 import { isCopy } from '../replay/input-log';
 import { labIdOf } from '../replay/lab-stage';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import type { LabWork } from './lab-work';
 
 /** The instructor's replay runs a lab's test, whether or not the student did. What it completes is complete for them too. */

@@ -12,7 +12,7 @@ import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
 import type { WorldStore } from '../persistence/world-store';
 import { branchesOf } from '../replay/input-log';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { checkWork } from './check-work';
 import type { Rechecker } from './order';

@@ -7,11 +7,11 @@ import type { Resumption } from '../../shell/resumption';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import type { EarlierWork } from '../class/run';
 import type { SimulationPort, TerminalEvents, TerminalPort } from '../ports';
 import type { FaultRequest } from '../protocol';
 import type { Upload } from '../terminals/transfer-types';
 import { type Cue, TerminalMonitor } from './cues';
+import type { RecordedOutcome } from './outcome';
 
 /**
  * Everything that reaches a simulation from outside. Within one release, the start world and these actions determine the
@@ -84,6 +84,17 @@ export interface Start {
   readonly shared?: boolean;
   /** The run was continued from a backup. It counts, and the instructor is told. */
   readonly restored?: boolean;
+}
+
+/** A part of a lab with steps, up to the moment when the student went on. */
+export interface EarlierWork {
+  readonly start: Omit<Start, 'earlier' | 'site'>;
+  /** Of the first leg. */
+  readonly release?: string;
+  /** Compressed, since every later result has them again. */
+  readonly legs: string;
+  readonly worldPrint: string;
+  readonly outcome: RecordedOutcome;
 }
 
 /** The world that a branch begins in. */

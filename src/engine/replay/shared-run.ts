@@ -17,7 +17,7 @@ import { labIdOf } from './lab-stage';
 import { type RecordedOutcome, recordOutcome } from './outcome';
 import type { ReplayObserver } from './player';
 import { differenceOf, reproduce } from './reproduce';
-import { stageOf } from './stage';
+import { stageOf } from './stage-of';
 import { readMoment } from './stored-input';
 
 /** The content of a `#run=` link. */

@@ -3,7 +3,7 @@ import { labCatalogue } from '../labs/catalogue';
 import { simulations } from '../simulations';
 import { FIRST_WORLD } from '../worlds/prebuilt-worlds';
 import { StartWorlds } from '../worlds/start-worlds';
-import { stageOf } from './stage';
+import { stageOf } from './stage-of';
 
 const catalogue = labCatalogue(labs, read, { readStart: simulations.labStart });
 const load = (lab: string) => catalogue.load(lab);

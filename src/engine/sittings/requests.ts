@@ -10,7 +10,7 @@ import type { ImportedLabs } from '../persistence/imported-labs';
 import { stateOf } from '../portfolio/lab-work';
 import { branchesOf, isCopy, type Moment } from '../replay/input-log';
 import { type JournalEntry, journalBetween } from '../replay/journal';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { eraseSitting, storedSittings } from './remains';
 import { finished, logOf, sittingPaper, sittingRun } from './run';
 

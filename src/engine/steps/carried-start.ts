@@ -4,9 +4,8 @@ import { canFollow, entered, obstaclesToBegin, obstaclesToLeave } from '../../la
 import { loadCodeOf } from '../../lab/worlds/store';
 import type { World } from '../../world/world';
 import { reproduceRun } from '../class/reproduce-run';
-import type { EarlierWork } from '../class/run';
 import type { LabPort } from '../ports';
-import type { Start } from '../replay/input-log';
+import type { EarlierWork, Start } from '../replay/input-log';
 import { ReplayError } from '../replay/player';
 import type { Stage } from '../replay/stage';
 import { endsInMemory, keyOf } from './known-ends';

@@ -3,7 +3,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { RELEASE } from '../../kernel/release';
 import { canonical } from '../../lab/format/revision';
 import type { World } from '../../world/world';
-import type { EarlierWork } from '../class/run';
+import type { EarlierWork } from '../replay/input-log';
 
 /** The worlds that a grader's own replays of earlier work have led to. Any of them may be forgotten. */
 export interface KnownEnds {

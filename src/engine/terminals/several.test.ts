@@ -7,7 +7,7 @@ import { Engine } from '../engine';
 import { labCatalogue } from '../labs/catalogue';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
-import { stageOf } from '../replay/stage';
+import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 
 const NODES = ['node1', 'node2', 'node3'];

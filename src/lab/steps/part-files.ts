@@ -112,7 +112,9 @@ export async function partFiles(files: LabFiles, part: Part, read: ReadLabFiles)
   const stepped = readSteppedLab(files);
   const { steps, topology, ...common } = stepped.file;
   const { slides, exercise = {} } = steps.find(({ id }) => id === part.step) as StepFile;
-  const own = Object.fromEntries([...ownPathsOf(files, part)].map(([name, path]) => [name, files[path] as string]));
+  const own = Object.fromEntries(
+    [...ownPathsOf(files, part)].map(([name, path]) => [name, entryOf(files, path) as string]),
+  );
 
   const previous = stepped.parts[part.position - 1];
   const startFiles = previous

@@ -3,6 +3,7 @@ import { parse, stringify } from 'yaml';
 import { entryOf } from '../../kernel/records';
 import { escapeRegExp } from '../../shell/bash/pattern';
 import type { Mistake } from '../../text/mistake';
+import { BoundedRegExp } from '../../text/regex/bounded-regexp';
 import { LANGUAGES } from '../../text/translated';
 import { isBinary, type LabFiles, REQUIREMENTS_FILE } from '../format/files';
 import { textFor } from '../format/languages';
@@ -34,7 +35,7 @@ function withReplacements(files: LabFiles, replace: Readonly<Record<string, stri
   if (texts.length === 0) return files;
 
   // In one pass, so that two names can be swapped.
-  const pattern = new RegExp(texts.map((text) => escapeRegExp(text)).join('|'), 'g');
+  const pattern = new BoundedRegExp(texts.map((text) => escapeRegExp(text)).join('|'), 'g');
   const replaced = (content: string) => content.replace(pattern, (text) => entryOf(replace, text) as string);
   return Object.fromEntries(
     Object.entries(files).map(([path, content]) => [path, isBinary(content) ? content : replaced(content)]),

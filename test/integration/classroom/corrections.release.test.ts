@@ -18,7 +18,7 @@ import { memoryStore } from '../../../src/engine/persistence/stores';
 import { chooseWork } from '../../../src/engine/portfolio/carry-over';
 import { collectWork } from '../../../src/engine/portfolio/collect';
 import { answerPortfolio } from '../../../src/engine/portfolio/requests';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import type { LabFiles } from '../../../src/lab/format/files';
 import { packZip, unpackZip } from '../../../src/lab/format/pack';

@@ -12,7 +12,7 @@ import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import type { EngineNotice } from '../../../src/engine/protocol';
 import { shareRun } from '../../../src/engine/replay/shared-run';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { answerSitting } from '../../../src/engine/sittings/requests';
 import type { LabFiles } from '../../../src/lab/format/files';

@@ -12,7 +12,7 @@ import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { finish } from '../../../src/engine/labs/finish';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { readFileIfThere } from '../../../src/machine/files';
 

@@ -10,7 +10,7 @@ import { collectWork } from '../../../src/engine/portfolio/collect';
 import { type Portfolio, readPortfolio } from '../../../src/engine/portfolio/file';
 import { mergeWork } from '../../../src/engine/portfolio/merge';
 import { replay } from '../../../src/engine/replay/replay';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { randomInteger, seedRandom } from '../../../src/kernel/random';
 import type { World } from '../../../src/world/world';

@@ -14,7 +14,7 @@ import { readStoredWork, recoverWork } from '../../../src/engine/persistence/sav
 import { TestStore } from '../../../src/engine/persistence/teststore';
 import type { StoredData } from '../../../src/engine/persistence/world-store';
 import { replay } from '../../../src/engine/replay/replay';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { readFileIfThere } from '../../../src/machine/files';
 import type { World } from '../../../src/world/world';

@@ -13,7 +13,7 @@ import { collectWork } from '../../../src/engine/portfolio/collect';
 import { readPortfolio } from '../../../src/engine/portfolio/file';
 import type { EngineNotice } from '../../../src/engine/protocol';
 import { shareRun } from '../../../src/engine/replay/shared-run';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { answerSitting } from '../../../src/engine/sittings/requests';
 import { sittingResult } from '../../../src/engine/sittings/result';

@@ -13,7 +13,7 @@ import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { memoryStore } from '../../../src/engine/persistence/stores';
 import { openRun, shareRun } from '../../../src/engine/replay/shared-run';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { applyToolSet } from '../../../src/engine/worlds/tool-choice';
 import type { LabFiles } from '../../../src/lab/format/files';

@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { auditPatches } from '../../../src/engine/class/audit';
 import { momentOf, runOf, runSchema } from '../../../src/engine/class/run';
 import { replay } from '../../../src/engine/replay/replay';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { Workspace } from './workspace';
 

@@ -6,7 +6,7 @@ import { endsOnDisk } from '../../../src/cli/grade/ends-on-disk';
 import { checkResult } from '../../../src/engine/class/check';
 import type { Result } from '../../../src/engine/class/result';
 import { Player } from '../../../src/engine/replay/player';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import type { World } from '../../../src/world/world';
 import { temporaryFile } from '../../cases/quorate';

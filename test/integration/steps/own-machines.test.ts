@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { checkResult } from '../../../src/engine/class/check';
 import { type Result, sealed } from '../../../src/engine/class/result';
 import type { Run } from '../../../src/engine/class/run';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { packLegs, unpackLegs } from '../../../src/engine/steps/packed-legs';
 import type { Workspace } from '../engine/workspace';

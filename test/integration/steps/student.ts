@@ -4,7 +4,7 @@ import { handIn } from '../../../src/engine/class/hand-in';
 import { type Result, resultSchema } from '../../../src/engine/class/result';
 import { labCatalogue } from '../../../src/engine/labs/catalogue';
 import type { WorldStore } from '../../../src/engine/persistence/world-store';
-import { stageOf } from '../../../src/engine/replay/stage';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { Workspace } from '../engine/workspace';
 import { dayCatalogue } from './day';

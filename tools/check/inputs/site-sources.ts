@@ -13,7 +13,8 @@ const MANUAL_CHUNKS = ['Manual', 'student-guides'];
 const EVERYTHING = [PAGES, 'labs/', 'docs/'];
 
 /** `world-preview-lvm-1a2b3c4d.json` and `lvm-Dmd7LUVh.js` both give `lvm`. */
-const subjectOf = (file: string) => /(?:^|\/)(?:world-(?:lab|preview|steps)-)?([^/]+)-[\w-]{8}\.js(?:on)?$/.exec(file)?.[1];
+const subjectOf = (file: string) =>
+  /(?:^|\/)(?:world-(?:lab|preview|steps)-)?([^/]+)-[\w-]{8}\.js(?:on)?$/.exec(file)?.[1];
 
 /** A lab's start may be the end of another, and a lab with steps takes its exercises from others. */
 function foldersOf(root: string, lab: string): string[] {

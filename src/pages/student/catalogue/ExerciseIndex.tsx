@@ -1,9 +1,9 @@
 import { EXERCISES_2025 } from '../../../course/contents';
-import { courseMarkOf } from '../../../course/lab-mark';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { useMarks } from '../classroom/grades';
+import { courseMarkOf } from '../course/lab-mark';
 import { catalogueMessages } from './messages';
 import { LabRow } from './rows';
 

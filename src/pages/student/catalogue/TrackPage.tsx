@@ -1,10 +1,10 @@
 import { ENTRIES } from '../../../course/contents';
-import { courseMarkOf } from '../../../course/lab-mark';
 import { TRACK, TRACK_INTRODUCTION } from '../../../course/track';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { ToolChoice } from '../../shared/tools/ToolChoice';
+import { courseMarkOf } from '../course/lab-mark';
 import { PAGES } from '../pages';
 import { catalogueMessages } from './messages';
 import { LabRow } from './rows';

@@ -1,6 +1,6 @@
-import { courseMarkOf } from '../../../course/lab-mark';
 import type { Language } from '../../../text/translated';
 import { tileMessages } from '../../shared/tiles/messages';
+import { courseMarkOf } from '../course/lab-mark';
 import type { Item } from '../path/items';
 import { countedItems, tally, type Unit } from '../path/units';
 import type { LearnerRecord } from '../skills/record';

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import { revealMessages } from './reveal-messages';
+import { revealMessages } from './presenter-messages';
 
 /** It gives way to the explanation, so the keyboard goes to the section around it, which needs `tabIndex={-1}`. */
 export function RevealButton({ onReveal }: { onReveal: () => void }) {

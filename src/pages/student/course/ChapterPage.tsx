@@ -1,6 +1,5 @@
 import { blocksOf } from '../../../course/blocks';
 import { labsOf, questionsOf } from '../../../course/contents';
-import { courseMarkOf } from '../../../course/lab-mark';
 import type { CommandQuestion, Entry } from '../../../course/schema';
 import { TRACK_INTRODUCTION } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
@@ -11,6 +10,7 @@ import { NextStep } from '../next/NextStep';
 import { navigate, PAGES } from '../pages';
 import { WithMarks } from '../site/WithMarks';
 import { ChapterText } from './ChapterText';
+import { courseMarkOf } from './lab-mark';
 import { courseMessages } from './messages';
 import { useIsOpening } from './opening';
 import { useProgress } from './progress';

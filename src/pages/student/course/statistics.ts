@@ -1,8 +1,8 @@
 import { ENTRIES, labsOf, questionsOf } from '../../../course/contents';
-import { courseMarkOf } from '../../../course/lab-mark';
 import type { Entry } from '../../../course/schema';
 import type { Marks } from '../../../engine/persistence/marks';
 import { entryOf } from '../../../kernel/records';
+import { courseMarkOf } from './lab-mark';
 import type { Progress } from './progress';
 
 /** A prediction comes before its explanation, so any answer completes it. Other questions need a correct one. */

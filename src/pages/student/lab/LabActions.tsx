@@ -7,6 +7,7 @@ import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
 import { GoOnSlot } from '../stepped/slots';
 import { useIsSlides } from '../stepped/use-part';
+import { BUTTONS } from './buttons';
 import { startExam } from './exam';
 import { isChecking, standingVerdicts } from './goal-state';
 import { labMessages } from './messages';
@@ -14,9 +15,6 @@ import { showResult, useResultView } from './result-view';
 import { focusColumn } from './scrolling';
 
 const FinishWork = lazy(() => import('./FinishWork'));
-
-/** `main` is what to do now. `plain` has its place but isn't due yet, and `quiet` goes below either. */
-export const BUTTONS = { main: 'button large primary', plain: 'button large', quiet: 'quiet-button' };
 
 interface Props {
   readonly lab: LabView;

@@ -1,5 +1,6 @@
 import { inBoth, type Translated } from '../../../text/translated';
-import { PRESENTER_MODE, togglePresenting } from '../classroom/toggle-presenting';
+import { PRESENTER_MODE } from '../classroom/presenter-messages';
+import { togglePresenting } from '../classroom/toggle-presenting';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra, openFaults } from '../dock/panels';
 import { navigate, PAGES, showWorkspace } from '../pages';

@@ -1,13 +1,13 @@
 /** The things to do in the built-in course, each with how far a learner has come in it. */
 
 import { ENTRIES, questionsOf } from '../../../course/contents';
-import { courseMarkOf } from '../../../course/lab-mark';
 import type { Practice } from '../../../course/practice';
 import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
 import { inBoth, type Translated } from '../../../text/translated';
 import { catalogueMessages } from '../catalogue/messages';
+import { courseMarkOf } from '../course/lab-mark';
 import { completion } from '../course/statistics';
 import type { Attempt } from '../drills/attempts';
 import { FIRST_LAB } from '../first-lab';

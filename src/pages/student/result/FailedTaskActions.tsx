@@ -2,7 +2,7 @@ import type { TaskKey } from '../../../drills/tasks/key';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { BUTTONS } from '../lab/LabActions';
+import { BUTTONS } from '../lab/buttons';
 import { isRedrawOf } from '../next/repetition';
 import { takeStep } from '../next/take-step';
 import { useStep } from '../next/use-step';

@@ -1,7 +1,8 @@
 import { lazy, Suspense } from 'react';
 import type { TaskKey } from '../../../drills/tasks/key';
 import { useMessages } from '../../messages';
-import { BUTTONS, TestButton } from '../lab/LabActions';
+import { BUTTONS } from '../lab/buttons';
+import { TestButton } from '../lab/LabActions';
 import { showText } from '../lab/result-view';
 import { NextStep } from '../next/NextStep';
 import { GoOnSlot } from '../stepped/slots';

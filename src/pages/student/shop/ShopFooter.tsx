@@ -6,8 +6,9 @@ import { useMessages, useTranslate } from '../../messages';
 import { useMayHandIn } from '../classroom/classroom';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
+import { BUTTONS } from '../lab/buttons';
 import { cancelExam } from '../lab/exam';
-import { BUTTONS, TestButton } from '../lab/LabActions';
+import { TestButton } from '../lab/LabActions';
 import { resultMessages } from '../result/messages';
 import { shopMessages } from './messages';
 

@@ -1,11 +1,11 @@
 import { questionsOf } from '../../../course/contents';
-import { courseMarkOf } from '../../../course/lab-mark';
 import type { Entry } from '../../../course/schema';
 import { SKILLS, type Skill } from '../../../course/skills';
 import { activitiesOf } from '../../../course/syllabus/model';
 import { SKILLS_WITHOUT_TASKS } from '../../../drills/tasks/code';
 import type { Mark } from '../../../engine/persistence/marks';
 import { entryOf } from '../../../kernel/records';
+import { courseMarkOf } from '../course/lab-mark';
 import type { Attempt } from '../drills/attempts';
 import { isUnaided } from '../path/items';
 import { isLabOf } from '../syllabus/activity-status';

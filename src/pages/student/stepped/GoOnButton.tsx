@@ -1,6 +1,6 @@
 import type { Part } from '../../../lab/steps/outline';
 import { useMessages, useTranslate } from '../../messages';
-import { BUTTONS } from '../lab/LabActions';
+import { BUTTONS } from '../lab/buttons';
 import { NextStep } from '../next/NextStep';
 import { askToGoOn } from './actions';
 import { steppedMessages } from './messages';

@@ -6,7 +6,7 @@ import { Blocks, Prose } from '../../shared/markdown/Prose';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSettings } from '../../shared/state/settings';
-import { BUTTONS } from '../lab/LabActions';
+import { BUTTONS } from '../lab/buttons';
 import { labMessages } from '../lab/messages';
 import { focusColumn } from '../lab/scrolling';
 import { withoutTitle } from '../lab/without-title';

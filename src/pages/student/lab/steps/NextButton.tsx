@@ -1,5 +1,5 @@
 import { useMessages } from '../../../messages';
-import { BUTTONS } from '../LabActions';
+import { BUTTONS } from '../buttons';
 import { stepMessages } from './messages';
 import { turnTo, withoutNumber } from './navigation';
 

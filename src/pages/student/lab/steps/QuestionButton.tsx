@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useMessages } from '../../../messages';
-import { BUTTONS } from '../LabActions';
+import { BUTTONS } from '../buttons';
 import { reveal } from '../scrolling';
 import { stepMessages } from './messages';
 

@@ -1,8 +1,9 @@
 import type { LabView } from '../../../../engine/view';
 import { useMessages } from '../../../messages';
 import { PartLinksSlot } from '../../stepped/slots';
+import { BUTTONS } from '../buttons';
 import { Goals } from '../Goals';
-import { BUTTONS, LabActions } from '../LabActions';
+import { LabActions } from '../LabActions';
 import { focusColumn } from '../scrolling';
 import { noteGuess, useGuesses } from './guesses';
 import { stepMessages } from './messages';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { typed, withProgress } from '../../lab/grading/testing';
-import { startWorld } from '../../lab/worlds/worlds';
-import { findResources } from './primitives';
+import { findResources } from '../../../src/analysis/facts/primitives';
+import { typed, withProgress } from '../../../src/lab/grading/testing';
+import { startWorld } from '../../../src/lab/worlds/worlds';
 
 const CREATE = `pcs resource create old ocf:pacemaker:Dummy
 pcs resource create stray ocf:pacemaker:Dummy

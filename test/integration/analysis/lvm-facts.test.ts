@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { typed } from '../../lab/grading/testing';
-import { startWorld } from '../../lab/worlds/worlds';
-import type { Machine } from '../../world/machine';
-import { lvmFacts } from './lvm';
+import { lvmFacts } from '../../../src/analysis/facts/lvm';
+import { typed } from '../../../src/lab/grading/testing';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import type { Machine } from '../../../src/world/machine';
 
 async function factsAfter(command: string) {
   const world = await typed(await startWorld('san', 1), command);
