@@ -92,16 +92,21 @@ function installed(process: Process, name: string): InstalledPackage | undefined
 async function query(process: Process, options: ParsedArgs): Promise<number> {
   const { packages } = process.machine;
   let status = 0;
-  let hits: InstalledPackage[] = [];
+  const print = async (hits: readonly InstalledPackage[]) => {
+    if (options.has('quiet')) return;
+    for (const entry of hits) await process.stdout.write(packageText(process, entry, options));
+  };
+
   if (options.has('all')) {
-    hits = Object.values(packages).filter(
+    const hits = Object.values(packages).filter(
       ({ name }) => options.operands.length === 0 || options.operands.some((pattern) => isNamed(pattern, name)),
     );
     if (options.has('last')) hits.sort((a, b) => b.installedAt - a.installedAt);
+    await print(hits);
   } else if (options.has('file')) {
     for (const operand of options.operands) {
       const found = await fileOwner(process, operand);
-      if (found) hits.push(found);
+      if (found) await print([found]);
       else status++;
     }
   } else if (options.has('whatrequires')) {
@@ -113,21 +118,19 @@ async function query(process: Process, options: ParsedArgs): Promise<number> {
         await process.stdout.write(`no package requires ${operand}\n`);
         status++;
       }
-      hits.push(...users);
+      await print(users);
     }
   } else {
     if (options.operands.length === 0) return failWith(process, 'rpm: no arguments given for query');
     for (const operand of options.operands) {
       const found = installed(process, operand);
-      if (found) hits.push(found);
+      if (found) await print([found]);
       else {
         if (!options.has('quiet')) await process.stdout.write(`package ${operand} is not installed\n`);
         status++;
       }
     }
   }
-  if (options.has('quiet')) return status;
-  for (const entry of hits) await process.stdout.write(packageText(process, entry, options));
   return status;
 }
 
