@@ -5,6 +5,9 @@ test.each([
   ['node4# pcs status\r\n\r\nnode4# pcs config\r\n', 'pcs status\n\npcs config\n'],
   ['[root@node1 ~]# pcs resource create vip \\\n  IPaddr2', 'pcs resource create vip \\\n  IPaddr2'],
   ['nodeX# cat <<EOF >a\n# kept\nEOF\nnode1/2/3# date', 'cat <<EOF >a\n# kept\nEOF\ndate'],
+  ['[선택]node1# date\nnode1# uptime', 'date\nuptime'],
+  ['node1# date\n(optional) [root@node1 ~]# uptime', 'date\nuptime'],
+  ['[선택]node2# reboot\nnode1# date', '# [선택]node2# reboot\ndate'],
   ['$ date\n$ uptime', 'date\nuptime'],
 ])('the prompts of %j are left out', (pasted, typed) => {
   expect(withoutPrompts(pasted, 'node1')).toBe(typed);
@@ -17,6 +20,13 @@ test('in a block for several machines, the commands for the others do not run', 
   expect(withoutPrompts(block, 'node3')).toBe('# node1# date\n# node2# mkfs.xfs \\\n# /dev/sdb\n\nreboot\nuptime');
 });
 
-test.each(['# reboot\r\n', 'cat <<EOF >notes\nnode1# date\nEOF', 'echo $# $ x', ''])('%j stays as it is', (text) => {
+test.each([
+  '# reboot\r\n',
+  'cat <<EOF >notes\nnode1# date\nEOF',
+  'echo $# $ x',
+  '[ x ] # y',
+  '[global]\nnode1# date',
+  '',
+])('%j stays as it is', (text) => {
   expect(withoutPrompts(text, 'node1')).toBe(text);
 });
