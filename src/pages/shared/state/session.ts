@@ -56,7 +56,7 @@ export interface Session {
   readonly preparing: boolean;
   /** How far the set-up of an imported lab's machines has come, from 0 to 1. */
   readonly setupProgress?: number;
-  /** Shown below the workspace until it is clicked. */
+  /** Shown below the workspace until it is clicked, or its world is left. */
   readonly notice: Notice | null;
   /** Number of changes sent to the engine. The view reports how many of them have been saved. */
   readonly actions: number;
@@ -164,15 +164,17 @@ function applyPendingDiffs(change: Partial<Session> = {}): void {
   if (change.entering ?? useSession.getState().entering) return;
   let { view, history } = useSession.getState();
   const before = history;
+  let news: readonly HistoryEntry[] = [];
   for (const diff of pendingDiffs) {
     view = applyDiff(view, diff);
     const added = diff.history;
     if (!added) continue;
     history = [...(added.restart ? [] : history), ...added.entries].slice(-HISTORY_MAX);
-    if (added.restart) continue;
-    announceUnsimulated(added.entries);
+    // What came before a restart happened in a world that has been left.
+    news = added.restart ? [] : [...news, ...added.entries];
   }
-  announceLostFiles(pendingDiffs.flatMap(({ history: added }) => (added && !added.restart ? added.entries : [])));
+  announceUnsimulated(news);
+  announceLostFiles(news);
   pendingDiffs = [];
   useSession.setState({ ...change, view, ...(history !== before && { history }) });
 }
@@ -219,7 +221,7 @@ function receive(notice: EngineNotice): void {
         useSession.setState({ view: { ...EMPTY_VIEW, ...notice.progress } });
       break;
     case 'world.changing':
-      useSession.setState({ restored: null });
+      useSession.setState({ restored: null, notice: null });
       break;
     case 'activity':
       useSession.setState({ ...OF_ACTIVITY, activity: notice.id });

@@ -5,7 +5,7 @@ import { showError } from '../../shared/state/actions';
 import { closeConfirmation } from '../../shared/state/confirmation';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
-import { sessionActions, useSession } from '../../shared/state/session';
+import { useSession } from '../../shared/state/session';
 import { chooseTools } from '../../shared/state/tool-choice';
 import { ToolSwitch } from '../../shared/tools/ToolSwitch';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -25,7 +25,6 @@ export function ResetDialog() {
   const reset = () => {
     closeConfirmation();
     if (tools !== inUse) chooseTools(tools);
-    sessionActions.showNotice(null);
     prepareWorld(() => engine().ask('reset', { tools })).catch(showError);
   };
   return (

@@ -19,14 +19,11 @@ interface ShareStatus {
 
 const useStore = activityStore<{ shared: ShareStatus | null }>(() => ({ shared: null }));
 
-let differenceNotice: (() => string) | null = null;
-
 // The status is about one world, which a reset, an undo or an import replaces.
-useSession.subscribe(({ entering, notice }, before) => {
+useSession.subscribe(({ entering }, before) => {
   const { shared } = useStore.getState();
   if (!entering || before.entering || !shared || shared.message === 'playing') return;
   useStore.setState({ shared: null });
-  if (notice === differenceNotice) sessionActions.showNotice(null);
 });
 
 /** The result of the last attempt to share or open a run. */
@@ -54,7 +51,9 @@ export async function openSharedRun(run: string): Promise<void> {
     if (answer.error === null) forgetScreens();
     return answer;
   });
-  differenceNotice = difference ? () => differenceMessages[useSettings.getState().language].notice(difference) : null;
+  const differenceNotice = difference
+    ? () => differenceMessages[useSettings.getState().language].notice(difference)
+    : null;
   sessionActions.showNotice(differenceNotice);
   const notice = differenceNotice?.();
   // Drop the link from the URL, so that a reload resumes the work instead of replaying.
