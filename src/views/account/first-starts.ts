@@ -1,6 +1,7 @@
 /**
- * A server that joins a running group doesn't answer until it has started. The judge counts that as an outage of the
- * group, and stored grades rest on the judge. But no client has lost anything, so the page doesn't count it.
+ * A server that joins a running group doesn't answer until it has started, and a site's first page may be refused. The
+ * judge counts both as outages, and stored grades rest on the judge. But no client has lost anything, so the page
+ * counts neither.
  */
 import type { Availability } from '../../analysis/judge/availability';
 import type { Observation } from '../../analysis/judge/observe';
@@ -21,12 +22,26 @@ function hasGrown(id: string, before: Observation, after: Observation): boolean 
   );
 }
 
+/** Whether a web server that has only ever answered with errors now answers with one that the judge minds. */
+function awaitsFirstPage(id: string, { addresses }: Observation): boolean {
+  const failing = addresses.flatMap(({ answers }) =>
+    answers.filter(({ service, problem }) => service === id && problem),
+  );
+
+  return (
+    failing.length > 0 &&
+    failing.every(({ problem, expected }) => problem?.kind === 'http-error' && (expected?.status ?? 0) >= 400)
+  );
+}
+
 export function withoutFirstStarts(before: Observation | undefined, after: Observation): Observation {
   const goesDown = ({ downSince }: Availability) => downSince === after.world.now;
   if (!before || !(after.services.some(goesDown) || after.addresses.some(goesDown))) return after;
 
   const corrected = <State extends Availability>(state: State, services: readonly string[]): State =>
-    goesDown(state) && services.some((id) => hasGrown(id, before, after)) ? { ...state, downSince: null } : state;
+    goesDown(state) && services.some((id) => hasGrown(id, before, after) || awaitsFirstPage(id, after))
+      ? { ...state, downSince: null }
+      : state;
 
   return {
     ...after,
