@@ -16,6 +16,8 @@ export interface RefusalView {
   readonly attempt: AttemptKind;
   /** A command that the user typed made it, not a daemon. */
   readonly isTyped?: boolean;
+  /** The user has gone on to other commands since. */
+  readonly isEarlier?: boolean;
   /** The machine that tried. */
   readonly from: string;
   /** What it asked for: a host, a target's IQN, a device, a volume group, a guest or the node to fence. */

@@ -6,9 +6,11 @@ import { agentParameters } from '../../pacemaker/fencer/runs';
 import { familyLoader } from '../../simulation/families';
 import type { refusalViewOf } from '../../views/refusal-text';
 import type { RefusalView } from '../../views/refusal-view';
+import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { Refusal } from '../../world/refusal';
 import type { World } from '../../world/world';
+import { hasMovedOn } from './moved-on';
 
 const SHOWN_MAX = 4;
 const KEPT_MAX = 24;
@@ -17,6 +19,8 @@ interface Made {
   readonly attempt: Attempt;
   readonly from: string;
   readonly isTyped: boolean;
+  /** The typed line. */
+  readonly line?: HistoryEntry;
 }
 
 interface Announced extends Made {
@@ -93,7 +97,8 @@ export class Refusals {
 
   /** The user's own attempts come first. */
   viewsOf(world: World): readonly RefusalView[] {
-    const from = [world.machines, world.networks, world.faults, world.rack];
+    const lastLine = this.#announced.length > 0 && world.history.findLast(({ kind }) => kind === 'command.typed');
+    const from = [world.machines, world.networks, world.faults, world.rack, lastLine];
     if (from.every((part, at) => part === this.#viewsFrom[at])) return this.#views;
     if (this.#hasFailed || familyLoader.missing(world)) return [];
 
@@ -121,7 +126,7 @@ export class Refusals {
     if (!isTyped && hasOutdatedRun(world, from)) return;
 
     const attempt: Attempt = isTyped ? made : { ...made, kind, target: String(entry.facts.node) };
-    const next = { attempt, from, world, cause, isTyped };
+    const next = { attempt, from, world, cause, isTyped, ...(isTyped && { line: entry }) };
     this.#announced = [next, ...this.#announced.filter((each) => !replaces(next, each))]
       .sort((a, b) => Number(b.isTyped) - Number(a.isTyped))
       .slice(0, KEPT_MAX);
@@ -165,9 +170,11 @@ export class Refusals {
       });
 
     return refused
-      .flatMap(({ from, attempt, refusal, isTyped }) => {
+      .flatMap(({ from, attempt, refusal, isTyped, line }) => {
         const view = this.#describe?.(world, from, attempt, refusal);
-        return view ? { ...view, isTyped } : [];
+        if (!view) return [];
+
+        return { ...view, isTyped, ...(line && hasMovedOn(world.history, line, view) && { isEarlier: true }) };
       })
       .filter((view, _, all) => view === all.find(({ id }) => id === view.id))
       .slice(0, SHOWN_MAX);

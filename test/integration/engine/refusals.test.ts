@@ -217,3 +217,20 @@ test('watching changes neither the world nor the number of steps', async () => {
   };
   expect((await play(true)) === (await play(false))).toBe(true);
 });
+
+test.each([
+  ['node1# uptime', 10_000, true],
+  ['node3# uptime', 10_000, true],
+  ['node1# uptime', 0, undefined],
+  ['node2# firewall-cmd --state', 10_000, undefined],
+])('whether the user has moved on from a refusal with %s after %d ms', async (line, pause, isEarlier) => {
+  const { type, shown, runtime } = watched(await startOf('san'));
+  await type('node1# curl node2:81');
+  await runtime.run(runtime.world.now + pause);
+  const [refusal] = await shown();
+  expect(refusal?.stop.machine).toBe('node2');
+  expect(refusal?.isEarlier).toBeUndefined();
+
+  await type(line);
+  expect((await shown()).map((each) => [each.id, each.isEarlier])).toEqual([[refusal?.id, isEarlier]]);
+});

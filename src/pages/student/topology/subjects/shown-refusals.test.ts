@@ -9,3 +9,10 @@ test('a daemon’s refusal is left to the details', () => {
   expect(shownRefusals([typed, retry], 'overview')).toEqual([typed]);
   expect(shownRefusals([typed, retry], 'details')).toEqual([typed, retry]);
 });
+
+test('so is one from which the user has moved on', () => {
+  const earlier = { id: 'mount', isTyped: true, isEarlier: true } as RefusalView;
+
+  expect(shownRefusals([earlier], 'overview')).toEqual([]);
+  expect(shownRefusals([earlier], 'details')).toEqual([earlier]);
+});
