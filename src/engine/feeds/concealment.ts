@@ -158,6 +158,7 @@ const withoutStorageCauses = weakMemoize(
     ),
     locks: [],
     mirrors: [],
+    ...(storage.localExports && { localExports: [] }),
   }),
 );
 

@@ -6,6 +6,15 @@ export interface StorageView {
   readonly layers: readonly StackLayer[];
   readonly locks: readonly LockView[];
   readonly mirrors: readonly MirrorCopy[];
+  /** Absent if there are none, and empty if they are for the student to find. */
+  readonly localExports?: readonly LocalExport[];
+}
+
+/** A directory on a node's own disk that a service of the cluster exports for writing. */
+export interface LocalExport {
+  readonly service: string;
+  readonly machine: string;
+  readonly path: string;
 }
 
 export const NO_STORAGE: StorageView = { disks: [], targets: [], sessions: [], layers: [], locks: [], mirrors: [] };

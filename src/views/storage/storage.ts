@@ -9,6 +9,7 @@ import type { World } from '../../world/world';
 import { byName } from '../by-name';
 import { type SharedDisk, sharedDisksOf } from '../disks';
 import { areasOn } from './contents';
+import { localExportsOn } from './local-exports';
 import { locksSeenBy } from './locks';
 import { mirrorsOf } from './mirrors';
 import { exportLayers, shareLayers } from './nfs';
@@ -66,6 +67,7 @@ export function storageOf(world: World): StorageView {
   const contents = contentsOf(world, machines, disks);
   const hasGroups = contents.some(({ areas }) => areas.some(({ group }) => group?.name));
   const served = servedBy(machines);
+  const localExports = machines.filter(hasKernel).flatMap(localExportsOn);
 
   const stacks = machines.filter(hasKernel).map((machine) => {
     const stack = stackOf(world, machine, disks);
@@ -89,6 +91,7 @@ export function storageOf(world: World): StorageView {
     layers: stacks.flatMap(({ layers }) => layers),
     locks: uniqueLocks(stacks.flatMap(({ locks }) => locks)),
     mirrors: mirrorsOf(machines),
+    ...(localExports.length > 0 && { localExports }),
   };
 }
 

@@ -2,13 +2,18 @@ import { expect, test } from 'vitest';
 import { runFullTrials } from '../../../src/engine/feeds/full-trials';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { declaredServiceOf } from '../../../src/engine/labs/declared-service';
+import { TimelineBranch } from '../../../src/engine/timeline/branch';
 import type { PublicView } from '../../../src/engine/view';
+import { injectFault } from '../../../src/faults/inject';
 import { startWorld } from '../../../src/lab/worlds/worlds';
 import { reasonOf } from '../../../src/pages/student/topology/reason/reason';
+import { headlineOf } from '../../../src/pages/student/topology/statements/details';
 import { sentenceOf } from '../../../src/pages/student/topology/statements/sentence';
+import { statementsOf } from '../../../src/pages/student/topology/statements/statements';
 import { familyLoader } from '../../../src/simulation/families';
 import { courseLab } from '../changes/attempt';
-import { after, solutionOf } from './storage/play-lab';
+import { machinesOf } from '../machines';
+import { after, solutionOf, viewOf } from './storage/play-lab';
 
 async function triedAfter(start: string, script: string): Promise<PublicView> {
   const world = await after(await startWorld(`after-${start}`, 1), `${script}; sleep 20`);
@@ -37,6 +42,53 @@ test('a healthy cluster has no reason, and is not called healthy while its disk 
   expect(sentenceOf(view, 'en').title).toBe('The cluster is healthy');
   expect(reasonOf(view, 'en')).toBeUndefined();
   expect(sentenceOf({ ...view, disks }, 'en')).toEqual({ tone: 'plain', title: 'The service answers' });
+});
+
+test('a cluster that exports a local directory is not healthy', async () => {
+  const view = await triedAfter('nfs', 'node1# true');
+  const node = view.resources.nfs_share02?.places[0]?.machine;
+  const title = `Files in /nfs_root and /nfs_share02 stay on ${node} if NFS moves`;
+
+  expect(sentenceOf(view, 'en')).toEqual({ tone: 'warn', title });
+  expect(headlineOf(view, 'en').title).toBe(title);
+  expect(reasonOf(view, 'en')).toMatchObject({
+    meaning: expect.stringContaining('local disk'),
+    resources: ['nfs_iscsi_group'],
+  });
+
+  const challenge = { ...view, policy: { ...view.policy, showsDiagnosis: false } };
+  expect(sentenceOf(challenge, 'en').title).toBe('The service answers');
+});
+
+test('after a failover, that warning comes before the news of the recovery', async () => {
+  const { run, simulation } = machinesOf(await startWorld('after-nfs', 1));
+  const { runtime } = simulation;
+  const branch = new TimelineBranch();
+  branch.follow(runtime);
+  const [before] = (await viewOf(runtime.world)).storage.localExports ?? [];
+  await run('node4', 'sleep 1');
+  runtime.transact((world) => injectFault(world, { kind: 'power', machine: before?.machine ?? '', action: 'off' }));
+  await run('node4', 'sleep 40');
+  const view = sceneViewOf(runtime.world, [...branch.leadingTo(runtime.world)].toReversed());
+  const kinds = statementsOf(view).map(({ kind }) => kind);
+
+  expect(kinds.filter((kind) => kind === 'local-export' || kind === 'took-over')).toEqual([
+    'local-export',
+    'took-over',
+  ]);
+});
+
+test.each([
+  ['read-only', 'pcs resource update nfs_root options=ro; pcs resource update nfs_share02 options=ro'],
+  [
+    'on the shared volume, below a local root',
+    'pcs resource update nfs_root directory=/; pcs resource update nfs_share02 directory=/nfs-share',
+  ],
+])('exports that are %s put no files at risk', async (_, line) => {
+  const view = await viewOf(await after(await startWorld('after-nfs', 1), `node1# ${line}; sleep 40`));
+
+  expect(view.resources.nfs_share02?.places).toMatchObject([{ state: 'started' }]);
+  expect(view.storage.localExports).toBeUndefined();
 });
 
 test('a node that can’t take over is explained by what it lacks', async () => {

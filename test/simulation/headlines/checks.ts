@@ -284,6 +284,11 @@ export const CHECKS: { [K in HeadlineKind]: Check<K> } = {
       const paths = await terminal.output(node, 'sleep 6; multipath -ll');
       return /active ready/.test(paths) && /failed|faulty|blocked/.test(paths);
     }),
+  'local-export': ({ machine, paths }, terminal) =>
+    every(paths, async (path) => {
+      const isExported = (await terminal.output(machine, 'exportfs')).includes(path);
+      return isExported && (await terminal.output(machine, `findmnt -no TARGET -T ${path}`)).trim() === '/';
+    }),
   'no-acl': ({ subject, server }, terminal) =>
     every(subject, async (node) => (await isLoginRefused(terminal, node)) && !(await hasAcl(terminal, server, node))),
   'old-initiator-name': ({ subject }, terminal) => every(subject, (node) => isLoginRefused(terminal, node)),

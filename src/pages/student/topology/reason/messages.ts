@@ -131,6 +131,8 @@ const en = {
       'Fencing took the node’s key from the disk and left the node running, so it can’t change the data. Reboot it before it rejoins.',
     'awaits-grace': 'After a start, an NFS server first lets its earlier clients reclaim their locks.',
     'path-lost': 'Multipath has moved the writes to another path. If that fails too, they queue or fail.',
+    'local-export':
+      'The cluster exports a directory on the node’s local disk. After a move, clients get the next node’s directory, without their files. Export one on the shared file system instead.',
     'no-acl': 'A target admits only the initiator names in its ACLs. Compare them with /etc/iscsi/initiatorname.iscsi.',
     'old-initiator-name': 'iscsid reads the initiator name only when it starts. Restart it to use the new one.',
     'writes-fail': 'The device below the mount returns I/O errors. The kernel’s log tells why.',
@@ -239,6 +241,8 @@ const ko: typeof en = {
       '펜싱은 노드를 끄지 않고 디스크에서 그 노드의 키를 지웠으므로 노드는 데이터를 바꿀 수 없습니다. 다시 합류하기 전에 재부팅하십시오.',
     'awaits-grace': 'NFS 서버는 시작한 뒤 기존 클라이언트가 잠금을 되찾을 시간을 먼저 줍니다.',
     'path-lost': '멀티패스가 쓰기를 다른 경로로 옮겼습니다. 그 경로까지 끊기면 쓰기가 대기하거나 실패합니다.',
+    'local-export':
+      '클러스터가 노드의 로컬 디스크에 있는 디렉터리를 내보냅니다. 서비스가 이동하면 클라이언트는 자신의 파일이 없는 다른 노드의 디렉터리를 보게 됩니다. 공유 파일 시스템에 있는 디렉터리를 내보내십시오.',
     'no-acl': '타깃은 ACL에 있는 이니시에이터 이름만 받아들입니다. /etc/iscsi/initiatorname.iscsi와 비교해 보십시오.',
     'old-initiator-name': 'iscsid는 시작할 때만 이니시에이터 이름을 읽습니다. 새 이름을 쓰려면 재시작하십시오.',
     'writes-fail': '마운트 아래의 장치가 I/O 오류를 돌려줍니다. 이유는 커널 로그에 있습니다.',

@@ -33,7 +33,7 @@ function meaningOf(lead: Headline, language: Language): string {
 
 /** The diagnosis explains one thing, which need not be what the headline says. */
 function isCauseAbout(lead: Headline, { health, resources }: PublicView): boolean {
-  if (lead.kind === 'fenced-mount') return false;
+  if (lead.kind === 'fenced-mount' || lead.kind === 'local-export') return false;
   if (!health.isCauseLatent) return true;
   if (lead.kind !== 'issue') return false;
 

@@ -93,6 +93,8 @@ interface HeadlineFacts {
   'awaits-grace': None;
   /** The machines that go on writing. */
   'path-lost': None;
+  /** The service that exports them from the machine's own disk. */
+  'local-export': { machine: string; paths: Names };
   /** Initiators. */
   'no-acl': { server: string };
   /** Initiators. */

@@ -7,6 +7,7 @@ import { weakMemoize } from '../../../../kernel/memoize';
 import { lastingConditions, quorumConditions } from './conditions';
 import { dangers, earlierHarm, earlierLoss } from './dangers';
 import { failedFencings, finishedFencings, pendingFencings } from './fencings';
+import { hasLeftFilesBehind, localExports } from './local-exports';
 import { refusedOrders } from './orders';
 import { outcomes } from './outcomes';
 import { problems } from './problems';
@@ -34,6 +35,7 @@ export const statementsOf = weakMemoize((view: PublicView): readonly Statement[]
   const awaitsFencing = health.issues.some(({ kind }) => kind === 'unclean' || kind === 'fencing');
   const fencings = pendingFencings(view);
   const recovery = recoverySteps(view);
+  const isLeftBehind = hasLeftFilesBehind(view);
 
   const events: Statement[] = [
     ...(health.state === 'withheld' ? [{ kind: 'withheld', tone: 'plain', subject: [] } as const] : []),
@@ -50,11 +52,13 @@ export const statementsOf = weakMemoize((view: PublicView): readonly Statement[]
     ...pressing.filter((each) => !isBad(each)),
     ...minor.filter(isReadOnly),
     ...refusedOrders(view),
+    ...(isLeftBehind ? localExports(view) : []),
     ...outcomes(view),
     ...minor.filter((each) => !isReadOnly(each)),
     ...(hasFencingFailed ? fencings : []),
     ...failedFencings(view),
     ...(awaitsFencing ? recovery : []),
+    ...(isLeftBehind ? [] : localExports(view)),
     ...earlierLoss(view),
   ];
 

@@ -79,6 +79,7 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   'fenced-mount': ({ subject }, { storage }) => storage.fencedMount(subject),
   'awaits-grace': ({ subject }, { storage }) => storage.awaitsGrace(subject),
   'path-lost': (_, { storage }) => storage.pathLost,
+  'local-export': ({ paths, machine }, { storage }) => storage.localExport(paths, machine),
   'no-acl': ({ subject, server }, { storage }) => storage.noAcl(server, subject),
   'old-initiator-name': ({ subject }, { storage }) => storage.oldName(subject),
   'writes-fail': ({ subject, path }, { storage }) => storage.writesFail(subject, path),

@@ -60,6 +60,7 @@ const isStarted = ({ places, instances }: ResourceView) =>
 const isDataInDoubt = (view: PublicView): boolean =>
   view.disks.some((disk) => isInDanger(view, disk)) ||
   Boolean(view.orders?.costs.atRisk) ||
+  view.storage.localExports !== undefined ||
   view.roles.copies.some(({ stranded }) => stranded);
 
 export function verdict(view: PublicView): Headline {
