@@ -60,22 +60,22 @@ test('a cluster that exports a local directory is not healthy', async () => {
   expect(sentenceOf(challenge, 'en').title).toBe('The service answers');
 });
 
-test('after a failover, that warning comes before the news of the recovery', async () => {
+test.each([
+  ['mount -o vers=3 192.168.90.250:/nfs_share02 /mnt; echo hello > /mnt/note; sync', ['local-export', 'took-over']],
+  ['true', ['took-over', 'local-export']],
+])('after %s and a failover, the order is %j', async (line, order) => {
   const { run, simulation } = machinesOf(await startWorld('after-nfs', 1));
   const { runtime } = simulation;
   const branch = new TimelineBranch();
   branch.follow(runtime);
   const [before] = (await viewOf(runtime.world)).storage.localExports ?? [];
-  await run('node4', 'sleep 1');
+  await run('node1', `${line}; sleep 1`);
   runtime.transact((world) => injectFault(world, { kind: 'power', machine: before?.machine ?? '', action: 'off' }));
   await run('node4', 'sleep 40');
   const view = sceneViewOf(runtime.world, [...branch.leadingTo(runtime.world)].toReversed());
   const kinds = statementsOf(view).map(({ kind }) => kind);
 
-  expect(kinds.filter((kind) => kind === 'local-export' || kind === 'took-over')).toEqual([
-    'local-export',
-    'took-over',
-  ]);
+  expect(kinds.filter((kind) => kind === 'local-export' || kind === 'took-over')).toEqual(order);
 });
 
 test.each([

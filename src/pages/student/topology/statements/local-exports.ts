@@ -13,8 +13,14 @@ export function localExports({ storage, policy }: PublicView): Statement[] {
   return [{ kind: 'local-export', tone: 'warn', subject: [service], machine, paths }];
 }
 
-/** Whether such a service has just moved, so that the news of its recovery would mislead. */
-export const hasLeftFilesBehind = (view: PublicView): boolean =>
-  recentAccount(view)?.failovers.some(({ service }) =>
-    view.storage.localExports?.some((each) => each.service === service),
-  ) ?? false;
+/** Whether a service has just moved away from such a directory that clients use. The news of its recovery would mislead. */
+export function hasLeftFilesBehind(view: PublicView): boolean {
+  const { localExports: all = [], layers } = view.storage;
+  const moved = recentAccount(view)?.failovers.map(({ service }) => service) ?? [];
+
+  return all.some(
+    ({ service, path }) =>
+      moved.includes(service) &&
+      layers.some((layer) => layer.kind === 'directory' && `${layer.path}/`.startsWith(`${path}/`)),
+  );
+}
