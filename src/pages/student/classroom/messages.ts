@@ -6,7 +6,7 @@ const en = {
     about:
       'A result contains everything you typed in this lab, including passwords. Your instructor replays it to grade it.',
     noLab: 'Open a lab first. Each result belongs to one lab.',
-    slides: 'Slides earn no points, so there is nothing to hand in. Each exercise has a result of its own.',
+    slides: 'Slides earn no points, so there is nothing to hand in.',
     unfinished: 'This lab is graded at its end. Press “Finish and grade” in the lab panel first.',
     name: 'Name or student number',
     make: 'Create result',
@@ -78,7 +78,7 @@ const ko: typeof en = {
     title: '결과 제출',
     about: '결과에는 이 실습에서 입력한 내용이 암호까지 모두 들어 있습니다. 강사는 이를 재실행하여 채점합니다.',
     noLab: '먼저 실습을 여십시오. 결과는 실습마다 만듭니다.',
-    slides: '슬라이드에는 점수가 없으므로 제출할 것이 없습니다. 결과는 연습문제마다 만듭니다.',
+    slides: '슬라이드에는 점수가 없으므로 제출할 것이 없습니다.',
     unfinished: '이 실습은 끝낸 뒤에 채점합니다. 먼저 실습 패널에서 ‘끝내고 채점하기’를 누르십시오.',
     name: '이름 또는 학번',
     make: '결과 만들기',

@@ -56,7 +56,7 @@ const ko: typeof en = {
   partName: { slides: (step) => `${step} 슬라이드`, exercise: (step) => `${step} 연습문제` },
   parts: '이 단계의 설명',
   earlier: '이곳을 떠날 때의 상태 그대로인 머신입니다.',
-  toLatest: (part) => `${part}로 돌아가기`,
+  toLatest: (part) => `돌아가기: ${part}`,
   notBegun: '미리 보기입니다. 연습문제를 시작한 뒤에 한 작업만 인정됩니다.',
   beginExercise: '연습문제 시작',
   backToExercise: '연습문제로 돌아가기',

@@ -23,7 +23,7 @@ test('a lab with steps is one item, which counts the passed exercises and opens 
   };
   useSession.setState({ view: { ...EMPTY_VIEW, marks } });
   render(<Schedule syllabus={COURSE} open={() => {}} />);
-  expect(screen.getByRole('button')).toHaveTextContent(/2 of \d\d exercises passed/);
+  expect(screen.getByRole('button')).toHaveTextContent(/2 of \d\d passed/);
 
   await openActivity(activitiesOf(COURSE)[0] as Activity, COURSE);
   expect(location.hash).toMatch(/^#lab=whole-course&/);
