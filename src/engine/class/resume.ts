@@ -31,7 +31,8 @@ export async function resume(
   if (result.lab !== labIdOf(lab)) return 'nothing-new';
 
   const { start } = await lineageOf(result, files, stage);
-  const hasOtherStart = start ? !sharesStart(start, asBegun(files, result.run)) : result.run.start.setup !== undefined;
+  const forms = [files, asBegun(files, result.run)];
+  const hasOtherStart = start ? !forms.some((form) => sharesStart(start, form)) : result.run.start.setup !== undefined;
   if (hasOtherStart && !isSameLab) return 'nothing-new';
 
   const ownInput = here && inputOf(here);
