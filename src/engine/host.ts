@@ -169,6 +169,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
         const lab = avoidsCheckpoint ? linkedLab(labs, engine.persistence.progress.marks, named) : named;
         // A link may name any lab. An unknown one is ignored, as it is when the page loads.
         if (labs.some(({ id }) => id === lab)) await engine.openLab(lab, student);
+        stampOpenPart(engine, 'usedAt');
       })(),
     'step.goOn': async ({ lab }) => (await import('./steps/requests')).goOn(engine, lab),
     'step.catchUp': async (params) => (await import('./steps/requests')).catchUp(engine, params),
