@@ -253,25 +253,20 @@ hints:
 
 exam:
   - id: standby
-    title: {ko: cluster-monitor가 node1을 standby로 전환하고 리소스를 중지하려 합니다., en: cluster-monitor tries to put node1 into standby and to stop a resource.}
+    title: {ko: cluster-monitor가 node1을 standby로 전환하고 web을 중지하려 합니다., en: cluster-monitor tries to put node1 into standby and to stop web.}
     weight: 1
     do:
-      - run: {machine: node4, command: pcs resource create trial ocf:pacemaker:Dummy}
       - run:
           machine: node4
-          command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable trial"
+          command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable web"
     expect:
       - within: 15
-        holds: >-
-          !('node1.example.com' in machines.node4.cluster.standby)
-          && cib('node4', "//primitive[@id='trial'][not(meta_attributes/nvpair[@name='target-role'])]")
+        holds: "!('node1.example.com' in machines.node4.cluster.standby) && runs('web') != ''"
         text: {ko: 아무것도 바뀌지 않습니다., en: Nothing changes.}
 
 promises:
   - id: node4-off
-    succeeds:
-      - cluster-monitor@node1-3$ crm_mon -1 | grep Online
-      - node1-3# test "$(su - cluster-monitor -c 'crm_mon -1' | grep Started)" = "$(crm_mon -1 | grep Started)"
+    succeeds: cluster-monitor@node1-3$ crm_mon -1 | grep 'web.*Started'
     under: [power-off]
     on: [node4]
 

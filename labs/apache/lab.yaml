@@ -279,7 +279,7 @@ exam:
     title: {ko: node2만 남기고 다른 노드를 대기 상태로 바꿉니다., en: Every node but node2 is put in standby.}
     weight: 1
     do:
-      - run: {machine: node2, command: "pcs node standby $(crm_node -l | awk '$2 !~ /^node2/ {print $2}')"}
+      - run: {machine: node2, command: pcs node standby node1.example.com node3.example.com}
     expect:
       - within: 60
         holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('ocf').filter(r, 'ip' in r.parameters && r.parents.exists(g, g in ['web_group', 'ha_httpd']) && r.machines == ['node2'])) == 1

@@ -266,6 +266,29 @@ steps:
         'without: acl enable': 'append: node4# pcs acl disable'
       # These need the resource web.
       without: [service, wrong/second-role.sh]
+      # The lab's own are recorded on real nodes, where web runs.
+      exam:
+        - id: standby
+          title: {ko: cluster-monitor가 node1을 standby로 전환하고 리소스를 중지하려 합니다., en: cluster-monitor tries to put node1 into standby and to stop a resource.}
+          weight: 1
+          do:
+            - run: {machine: node4, command: pcs resource create trial ocf:pacemaker:Dummy}
+            - run:
+                machine: node4
+                command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable trial"
+          expect:
+            - within: 15
+              holds: >-
+                !('node1.example.com' in machines.node4.cluster.standby)
+                && cib('node4', "//primitive[@id='trial'][not(meta_attributes/nvpair[@name='target-role'])]")
+              text: {ko: 아무것도 바뀌지 않습니다., en: Nothing changes.}
+      promises:
+        - id: node4-off
+          succeeds:
+            - cluster-monitor@node1-3$ crm_mon -1 | grep Online
+            - node1-3# test "$(su - cluster-monitor -c 'crm_mon -1' | grep Started)" = "$(crm_mon -1 | grep Started)"
+          under: [power-off]
+          on: [node4]
 
   - id: alerts
     title: {ko: 알림, en: Alerts}
@@ -515,6 +538,9 @@ steps:
       unscored: [prepared]
       # No disk is left, and the first site may have any page.
       replace:
+        # node4 may be a member too.
+        'command: pcs node standby node1.example.com node3.example.com}': >-
+          command: "pcs node standby $(crm_node -l | awk '$2 !~ /^node2/ {print $2}')"}
         'node1# vgcreate --setautoactivation n vg_web /dev/sdd': |-
           node4# targetcli backstores/fileio create web /var/lib/iscsi_disks/web.img 1G
           node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/web
