@@ -247,10 +247,5 @@ test('results of the first release, graded by lab, appear in the gradebook', asy
   await expect(page.locator('td[data-lab="first-cluster"][data-standing="passed"]')).toHaveCount(1, {
     timeout: 90_000,
   });
-  // The nodes of `monday-full` don't return after a power cut, which today's test tries.
-  await expect(page.locator('td[data-standing="unverified"]')).toHaveCount(1);
-  await expect(page.locator('td[data-standing]:not([data-standing="unverified"])')).toHaveText([
-    /\d \/ \d/,
-    /\d \/ \d/,
-  ]);
+  await expect(page.locator('td[data-standing]')).toHaveText([/\d \/ \d/, /\d \/ \d/, /\d \/ \d/]);
 });

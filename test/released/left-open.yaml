@@ -1,7 +1,6 @@
 # The stored results that earn less today than in their own release, and why. Each must be left open with a claim that is
 # worth its earlier grade. A key is a specimen's path below this folder, or a release and the script of a recorded result.
 
-0.1.0/monday-full.result.json: The test now restarts the nodes, and they don't join the cluster again.
 0.1.0/monday-required.code.txt: The test now tries a takeover by each node, and node3 can't start the volume.
 1.0.0/backslash.code.txt: A typed line that ends in a backslash waits for the next one.
 1.2.0/drbd.result.json: DRBD fails its probe outside a clone.

@@ -80,9 +80,7 @@ test.each([
 
 test('a zipped lab grades namesakes apart, with points in the goals’ columns', async () => {
   const results = ['monday-full', 'monday-namesake'].map((name) => pathOf(`${name}.result.json`));
-  // The first result's nodes don't return after a power cut, which would leave it open.
-  const lab = { ...MONDAY, 'lab.yaml': `${MONDAY['lab.yaml']}\ntolerated: all\n` };
-  const [status, csv] = await grade(file('monday.zip', packZip(lab)), ...results, '--csv');
+  const [status, csv] = await grade(file('monday.zip', packZip(MONDAY)), ...results, '--csv');
   const rows = csv
     .split('\r\n')
     .slice(1, -1)
