@@ -14,7 +14,7 @@ async function tabToAndPress(target: Locator): Promise<void> {
     (element) => (document.activeElement?.compareDocumentPosition(element) ?? 0) & Node.DOCUMENT_POSITION_PRECEDING,
   );
   const { keyboard } = target.page();
-  for (let presses = 0; presses < 15 && !(await isFocused()); presses++)
+  for (let presses = 0; presses < 16 && !(await isFocused()); presses++)
     await keyboard.press(isBehind ? 'Shift+Tab' : 'Tab');
   await expect(target).toBeFocused();
   await keyboard.press('Enter');
