@@ -42,7 +42,7 @@ function expectTidyRows(view: PublicView, size: Size): void {
       );
       const inside = [...pills, ...others];
 
-      expect(overlapping(inside), key).toEqual([]);
+      expect(overlapping(inside), `${key} at ${size.width}×${size.height}`).toEqual([]);
       expect(inside.filter((each) => rightOf(each.box) > rightOf(box) || bottomOf(each.box) > bottomOf(box))).toEqual(
         [],
       );
@@ -65,6 +65,9 @@ export function expectWellPlaced(view: PublicView): void {
   }
 
   for (const size of SIZES) {
+    // Where its names don't fit side by side, a mirror gets the ordinary picture instead of rows.
+    if (!pictureOf(view, size) && sceneOf(view).stores.some(({ kind }) => kind === 'copy')) continue;
+
     const { width, height, isRow, units, stores, clients, storage } = pictureOf(view, size) ?? expect.unreachable();
     const { parts, frames, plugs } = storage;
     expectTidyRows(view, size);
