@@ -79,7 +79,7 @@ export function serveGrading(): number {
   return 0;
 }
 
-/** The thread's next outcome. The limit applies to each earlier part of a lab with steps anew. Rejects with an AbortError if it is late. */
+/** The thread's next outcome. In a lab with steps, each earlier part gets the whole limit. Rejects with an AbortError if it is late. */
 export async function outcomeOf(thread: EventEmitter, seconds: number): Promise<Outcome> {
   const limit = new AbortController();
   const timer = setTimeout(() => limit.abort(), Math.ceil(seconds * 1000));

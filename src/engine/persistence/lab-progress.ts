@@ -201,7 +201,7 @@ export class LabProgress {
     } catch (error) {
       // This browser has no storage, which Autosave reports.
       if (error instanceof DOMException) return null;
-      // It is reported when it is opened or backed up. Unlike a lab, it doesn't begin anew over what is stored.
+      // It is reported when it is opened or backed up. Unlike a lab, it doesn't start over and replace what is stored.
       if (lab !== null && isClusterId(lab)) return null;
       throw error;
     }

@@ -26,7 +26,7 @@ test('a result that crashes the worker keeps its claim', async () => {
   expect(await graded()).toMatchObject({ refused: CRASH, recorded: RECORDED });
 });
 
-test('the time limit begins anew with each earlier part of a lab with steps', async () => {
+test('the time limit starts again with each earlier part of a lab with steps', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   end.mockClear();
