@@ -150,6 +150,12 @@ steps:
             - &no-target
               holds: size(machines.node4.target.backstores) == 0
               otherwise: {ko: node4에 아직 백스토어가 있습니다., en: node4 still has backstores.}
+            # A target that is only stopped comes back from this file.
+            - &no-saved-target
+              holds: "!file('node4', '/etc/target/saveconfig.json').contains('plugin')"
+              otherwise:
+                ko: node4의 /etc/target/saveconfig.json에 아직 백스토어가 있습니다.
+                en: /etc/target/saveconfig.json on node4 still has backstores.
     exercise:
       lab: iscsi
       machines: *from-node4
@@ -195,6 +201,7 @@ steps:
               holds: '!machines.$node.cluster.configured'
               otherwise: {ko: $node에 아직 클러스터 설정이 있습니다., en: $node still has a cluster configuration.}
             - *no-target
+            - *no-saved-target
         - id: ready
           text: {ko: '롤백한 네 노드에 주소, 이름, pcsd가 다시 준비되어 있습니다.', en: 'After the rollback, all four nodes have their addresses, names and pcsd again.'}
           checks:
