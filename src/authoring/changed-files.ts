@@ -1,5 +1,5 @@
 import { entryOf } from '../kernel/records';
-import { isVolatileFile } from '../lab/prover/world-difference';
+import { isVolatileFile } from '../lab/grading/world-difference';
 import type { Directory } from '../world/file';
 import type { Machine } from '../world/machine';
 

@@ -1,6 +1,6 @@
 import { isIdle } from '../../analysis/facts/clusters';
 import { entryOf } from '../../kernel/records';
-import { worldsDiffer } from '../../lab/prover/world-difference';
+import { worldsDiffer } from '../../lab/grading/world-difference';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import type { Reading } from '../explicit/model';

@@ -98,7 +98,10 @@ export const goal = z.strictObject({
 });
 
 export const hint = z.strictObject({
-  goal: field(z.string(), { en: 'The id of the goal that it helps with.', ko: '이 힌트가 돕는 목표의 id입니다.' }),
+  goal: field(z.union([z.string(), list(z.string(), 1)]), {
+    en: 'The id of the goal, trial or promise that it helps with, or a list of ids.',
+    ko: '이 힌트가 돕는 목표, 시험 또는 보장 조건의 id입니다. 목록으로 여러 개를 쓸 수 있습니다.',
+  }),
   each,
   when: optional(expression, {
     en: 'The state in which it fits (CEL); the first that fits is usually taken. Default: always.',

@@ -449,6 +449,46 @@ export const HINTS = {
       ],
       en: [`goal ${goal} has no hint`, `add one to hints, with goal: ${goal}; a test without any says unaided: true`],
     }),
+  noneForTrial: (trial: string) =>
+    say({
+      ko: [`${trial} 시험에 힌트가 없습니다.`, `hints에 goal: ${trial} 항목을 추가합니다.`],
+      en: [`trial ${trial} has no hint`, `add one to hints, with goal: ${trial}`],
+    }),
+  noneFitsTrial: (trial: string, detail: Translated) =>
+    say({
+      ko: [
+        `맞는 힌트가 없습니다. ${trial}: ${detail.ko}`,
+        '빠진 것을 when으로 적은 힌트를 추가하거나, 조회만 하는 힌트를 마지막에 추가합니다.',
+      ],
+      en: [
+        `no hint for ${trial}: ${detail.en}`,
+        'add a hint whose "when" says what is lacking, or a last one whose command only looks',
+      ],
+    }),
+  noStep: (trial: string) =>
+    say({
+      ko: [
+        `${trial} 시험의 이 힌트는 상태에 맞지만 명령이 제공되지 않습니다.`,
+        '명령은 성공해야 하고, 이룬 목표를 유지해야 하며, 힌트의 when을 거짓으로 만들어야 합니다.',
+      ],
+      en: [
+        `this hint of ${trial} fits, but its command is not given`,
+        'it must succeed, keep the met goals met, and make its own "when" false',
+      ],
+    }),
+  stillFails: (trial: string, detail: Translated) =>
+    say({
+      ko: [`힌트를 따라도 ${trial} 시험에 실패합니다: ${detail.ko}`, '아직 빠진 것에 대한 힌트를 추가합니다.'],
+      en: [`${trial} still fails after its hints: ${detail.en}`, 'add a hint for what is still lacking'],
+    }),
+  harmful: (trial: string, other: string, detail: Translated) =>
+    say({
+      ko: [
+        `${trial} 시험의 힌트를 따르면 통과하던 ${other} 시험에 실패합니다: ${detail.ko}`,
+        '힌트의 명령을 고칩니다.',
+      ],
+      en: [`after the hints of ${trial}, ${other} no longer passes: ${detail.en}`, "fix the hint's command"],
+    }),
   shadowed: (goal: string) =>
     say({
       ko: [

@@ -100,6 +100,7 @@ export interface HintLadder {
   readonly at: number;
   /** The source of `when`, with `$node` filled in. */
   readonly condition: string | null;
+  /** The id of a goal or of a trial. */
   readonly goal: string;
   readonly when: Predicate | null;
   readonly nudge: Translated;

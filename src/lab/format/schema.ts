@@ -206,7 +206,10 @@ export const labSchema = z.strictObject({
     },
   ),
   goals: field(list(goal, 1), { en: 'What students are to reach.', ko: '학생이 이루어야 할 목표입니다.' }),
-  hints: optional(list(hint), { en: 'Help for each goal.', ko: '목표별 힌트입니다.' }),
+  hints: optional(list(hint), {
+    en: 'Help for each goal, trial and promise.',
+    ko: '목표와 시험, 보장 조건별 힌트입니다.',
+  }),
   unaided: optional(z.boolean(), {
     en: 'No hints are given but those that you write, as in a test.',
     ko: '평가처럼, 직접 쓴 힌트 외에는 힌트를 주지 않습니다.',

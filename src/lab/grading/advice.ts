@@ -11,7 +11,7 @@ import { actionText } from './action-text';
 import { failureOf } from './checks';
 import type { Failure } from './failure';
 import { grade, unmetVisibleGoals } from './goals';
-import { commandOf } from './hint-command';
+import { commandOf, onlyLooks } from './hint-command';
 import { settle } from './settle';
 
 /** What the three rungs of a hint say. */
@@ -20,6 +20,8 @@ export interface Advice {
   readonly diagnosis: Translated;
   /** Null if no command is known to help. */
   readonly command: Command | null;
+  /** The command changes nothing: it shows where to look. */
+  readonly onlyLooks?: true;
   /** What to do instead of typing a command. */
   readonly instruction?: Translated;
   /** The author's hint that fits the world, whether or not it helps. */
@@ -42,7 +44,8 @@ const FIXES_MAX = 3;
 /** Enough for a pending fencing to be carried out, and for its target to boot. */
 const RESET_WAIT_SECONDS = 120;
 
-const fits = ({ when }: HintLadder, world: World) => when === null || holds(when, worldFacts(world), world);
+export const fits = ({ when }: HintLadder, world: World): boolean =>
+  when === null || holds(when, worldFacts(world), world);
 
 export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
   lab.hints.find((hint) => hint.goal === goal && fits(hint, world));
@@ -94,11 +97,23 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   }));
   const indirect = await diagnosed(lab, world, goal, general);
   if (indirect) return indirect;
+  const look = await lastResort(lab, world, goal);
+  if (look?.ladder?.when) return look;
   if (rule) return { nudge: rule.reason, diagnosis: rule.cure, command: null };
+  if (look && causes.length === 0) return look;
   const [cause] = [...causes, ...general];
   const ladder = own ?? others[0];
   if (cause) return { ...adviceOf(cause), command: null, ladder };
   return ladder ? { ladder, nudge: ladder.nudge, diagnosis: joined(NO_EFFECT, ladder.diagnosis), command: null } : null;
+}
+
+/** The first hint that fits and whose command only looks. */
+export async function lastResort(lab: Lab, world: World, id: string): Promise<Advice | undefined> {
+  for (const ladder of lab.hints) {
+    const command = ladder.goal === id && fits(ladder, world) && (await commandOf(ladder, world));
+    if (command && (await onlyLooks(world, command))) return { ...ladder, ladder, command, onlyLooks: true };
+  }
+  return undefined;
 }
 
 /**

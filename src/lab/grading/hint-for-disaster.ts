@@ -3,13 +3,11 @@
  * student has begun. To play the disaster after each command would take too long, so a command counts as a step if another
  * hint fits afterwards. No step is given that would leave a goal unmet.
  */
-import type { Command } from '../../analysis/diagnosis/cause';
-import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import type { HintLadder, Lab } from '../format/model';
 import { type Advice, adviceFor, asPrerequisite, ladderFor, tried } from './advice';
 import { unmetVisibleGoals } from './goals';
-import { commandOf } from './hint-command';
+import { commandOf, succeeds } from './hint-command';
 
 interface Outcome {
   readonly advice: Advice;
@@ -38,9 +36,6 @@ async function nextStep(lab: Lab, world: World, id: string): Promise<Advice | un
   }
   return undefined;
 }
-
-const succeeds = async (world: World, { machine, text }: Command): Promise<boolean> =>
-  (await new Sandbox(world).type({ machine, command: text })).status === 0;
 
 export async function disasterAdvice(lab: Lab, world: World, id: string): Promise<Advice | null> {
   const step = await nextStep(lab, world, id);

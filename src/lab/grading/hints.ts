@@ -13,30 +13,56 @@ const NO_COMMAND: Translated = {
   en: 'No command is certain to fix this. Correct the cause yourself, or undo to before the mistake.',
 };
 
-/** One step of the hint that fits the world, or null. `goal` may be a disaster's id, and null means the first unmet goal. */
-export async function hintFor(lab: Lab, world: World, goal: string | null, step: number): Promise<Hint | null> {
+/**
+ * One step of the hint that fits the world, or null. `goal` may also name a disaster, or one of the trials that `failed` in
+ * the last test. Null means the first unmet goal, or else the first of those trials.
+ */
+export async function hintFor(
+  lab: Lab,
+  world: World,
+  goal: string | null,
+  step: number,
+  failed: readonly string[] = [],
+): Promise<Hint | null> {
   if (world.lab?.handedIn || !lab.hasHints) return null;
   const open = (await unmetVisibleGoals(lab, world)).map((verdict) => verdict.goal);
   const latent = lab.goals.flatMap(({ id, latent }) => (latent ? id : []));
-  const wanted = goal ?? open[0] ?? latent[0];
-  if (wanted === undefined) return null;
+  const disasters = lab.exam.flatMap(({ id, disaster }) => (disaster ? id : []));
+  const offered = [...open, ...latent, ...failed];
+  const wanted = goal === null ? offered : [...offered, ...disasters].filter((id) => id === goal);
 
-  const isAsked = open.includes(wanted) || isDisaster(lab, wanted);
-  if (!isAsked && !latent.includes(wanted)) return null;
-
-  const advice = isAsked
-    ? await latestAdvice(lab, world, wanted)
-    : await (await import('./advice')).latentAdvice(lab, world, wanted);
-  return advice && hintStep(advice, wanted, Math.min(Math.max(step, 0), LAST_HINT_STEP));
+  for (const id of new Set(wanted)) {
+    const advice = await nextHint(lab, world, id);
+    if (advice) return hintStep(advice, id, Math.min(Math.max(step, 0), LAST_HINT_STEP));
+  }
+  return null;
 }
 
-const isDisaster = ({ exam }: Lab, id: string) => exam.some((trial) => trial.id === id && trial.disaster);
+/** The next hint for a goal, or for a trial or promise that has failed. Its command was tried in a copy. */
+export async function nextHint(lab: Lab, world: World, id: string): Promise<Advice | null> {
+  if (world.lab?.handedIn || !lab.hasHints) return null;
+  if ((await isOpen(lab, world, id)) || lab.exam.some((trial) => trial.id === id)) return latestAdvice(lab, world, id);
+
+  const isLatent = lab.goals.some((goal) => goal.id === id && goal.latent);
+  return isLatent ? (await import('./advice')).latentAdvice(lab, world, id) : null;
+}
+
+const isOpen = async (lab: Lab, world: World, id: string) =>
+  (await unmetVisibleGoals(lab, world)).some(({ goal }) => goal === id);
+
+/** A trial may have the id of a goal, which comes first. */
+async function adviceOn(lab: Lab, world: World, id: string): Promise<Advice | null> {
+  if (await isOpen(lab, world, id)) return (await import('./advice')).adviceFor(lab, world, id);
+  return lab.exam.some((trial) => trial.id === id && trial.disaster)
+    ? (await import('./hint-for-disaster')).disasterAdvice(lab, world, id)
+    : (await import('./hint-for-trial')).trialAdvice(lab, world, id);
+}
 
 const latest = new WeakMap<Lab, Map<string, { situation: readonly unknown[]; advice: Advice | null }>>();
 
 /** Advice takes experiments, and the page asks for it after every grading. It is reused while only time passes. */
 async function latestAdvice(lab: Lab, world: World, goal: string): Promise<Advice | null> {
-  const { adviceFor, ladderFor } = await import('./advice');
+  const { ladderFor } = await import('./advice');
   const situation = [
     JSON.stringify(await grade(lab, world)),
     ladderFor(lab, world, goal),
@@ -54,9 +80,7 @@ async function latestAdvice(lab: Lab, world: World, goal: string): Promise<Advic
   const known = latest.get(lab)?.get(goal);
   if (known?.situation.length === situation.length && known.situation.every((part, at) => part === situation[at]))
     return known.advice;
-  const advice = isDisaster(lab, goal)
-    ? await (await import('./hint-for-disaster')).disasterAdvice(lab, world, goal)
-    : await adviceFor(lab, world, goal);
+  const advice = await adviceOn(lab, world, goal);
   latest.set(lab, (latest.get(lab) ?? new Map()).set(goal, { situation, advice }));
   return advice;
 }

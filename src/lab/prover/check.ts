@@ -5,6 +5,7 @@ import { LabError, type Problem } from '../format/problem';
 import { readLab } from '../format/read-lab';
 import { labWorld, withChosenTools } from '../worlds/lab-world';
 import { findingOf, type Proof, ProofLog } from './finding';
+import { missingHints } from './missing-hints';
 import { type ProverOptions, prove } from './prover';
 import { review } from './review';
 import { untouchedTranslations } from './translations';
@@ -22,6 +23,7 @@ const TITLES = {
   solution: { ko: '실습을 끝까지 실행할 수 있습니다', en: 'the lab can be played to its end' },
 };
 
+const MISSING_HINT = { ko: '힌트가 없습니다', en: 'a hint is missing' };
 const OPEN_QUESTION = { ko: '확인이 필요합니다', en: 'open question' };
 
 async function begin(files: LabFiles, { id, seed = 1, find, tools }: CheckOptions) {
@@ -50,6 +52,8 @@ export async function checkLab(files: LabFiles | Promise<LabFiles>, options: Che
     stage = 'review';
     if (problems.length > 0) throw new LabError(problems);
     for (const problem of untouchedTranslations(lab.files)) log.advise(findingOf(stage, TITLES[stage], [problem]));
+    for (const problem of lab.hasHints && lab.hints.length > 0 ? missingHints(lab) : [])
+      log.advise({ ...findingOf(stage, TITLES[stage], [problem]), title: MISSING_HINT });
     for (const problem of options.findQuestions?.(lab.files) ?? [])
       log.advise({ ...findingOf(stage, TITLES[stage], [problem]), title: OPEN_QUESTION });
     stage = 'solution';

@@ -8,13 +8,13 @@ import type { Lab } from '../format/model';
 import { type Problem, placed } from '../format/problem';
 import type { ActionFile } from '../format/schema';
 import { performAction } from '../grading/actions';
-import { adviceFor, afterTyping } from '../grading/advice';
+import { adviceFor, afterTyping, lastResort } from '../grading/advice';
 import { unmetVisibleGoals } from '../grading/goals';
 import { latchGoals, settle } from '../grading/settle';
 import { originOf, startOf } from '../worlds/start-of';
 
 /** A path of more hints than this counts as a loop. */
-const HINTS_MAX = 60;
+export const HINTS_MAX = 60;
 
 /** Without hints, the search gives the next step, so the diagnosis needn't lead all the way. */
 export const promisesHints = ({ hasHints, hints, findsCauses }: Lab): boolean =>
@@ -76,14 +76,8 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
     const open = unmet.at(ask);
     if (!open) return { typed, stuck: null };
     const { goal, reason } = open;
-    const { command, ladder } = (await adviceFor(lab, world, goal)) ?? {};
-    // Only undo brings back what a guard without hints protects.
-    const isLost = unmet.some(
-      (each) =>
-        lab.goals.some(({ id, guard }) => guard && id === each.goal) &&
-        !lab.hints.some((hint) => hint.goal === each.goal),
-    );
-    if (!command && isLost) return { typed, stuck: null };
+    const { command, ladder, onlyLooks } = (await adviceFor(lab, world, goal)) ?? {};
+    if ((!command || onlyLooks) && (await isLost(lab, world))) return { typed, stuck: null };
     if (!command && !ladder) {
       const last = lab.hints.findLast((each) => each.goal === goal)?.at ?? -1;
       return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
@@ -104,6 +98,15 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
     former = line;
     world = await placed(place, () => typistOf(lab)(world, command));
   }
+}
+
+/** Only undo brings back what a guard protects, if it has no hints or only one that looks. */
+async function isLost(lab: Lab, world: World): Promise<boolean> {
+  for (const { goal } of await unmetVisibleGoals(lab, world)) {
+    if (!lab.goals.some(({ id, guard }) => guard && id === goal)) continue;
+    if (!lab.hints.some((hint) => hint.goal === goal) || (await lastResort(lab, world, goal))) return true;
+  }
+  return false;
 }
 
 async function fromStart(lab: Lab, student: World, actions: readonly ActionFile[]): Promise<World> {

@@ -4,7 +4,7 @@ import { Sandbox } from '../../simulation/scripts/sandbox';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { worldsDiffer } from './world-difference';
+import { worldsDiffer } from '../grading/world-difference';
 
 /** These only clear the cluster's records, so no check can tell afterwards whether they were typed. */
 const CLEANUP = /^(pcs (resource|stonith) (cleanup|refresh)|crm_resource .*(--cleanup|--refresh))\b/;

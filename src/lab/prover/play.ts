@@ -29,12 +29,12 @@ export async function play(
   return states;
 }
 
-const resultsOf = weakMemoize((solved: World) => weakMemoize((trial: Trial) => runTrial(trial, solved)));
+const resultsOf = weakMemoize((world: World) => weakMemoize((trial: Trial) => runTrial(trial, world)));
 
 /** The first trial that counts and fails. One that the `solved` world fails too notices nothing. */
 export async function failedTrial(lab: Lab, world: World, solved?: World): Promise<TrialResult | undefined> {
   for (const trial of lab.exam.filter(({ weight }) => weight !== null)) {
-    const result = await runTrial(trial, world);
+    const result = await resultsOf(world)(trial);
     if (result.verdict === 'passed') continue;
     if (!solved || (await resultsOf(solved)(trial)).verdict === 'passed') return result;
   }

@@ -40,6 +40,7 @@ import { proveRequirement } from './requirements/prove';
 import { type Requirement, requirementsOf } from './requirements/read';
 import { failures } from './review';
 import { situationOf } from './situation';
+import { followTrialHints, hasTrialHints } from './trial-hints';
 
 export interface ProverOptions extends ProofOptions {
   readonly seed?: number;
@@ -297,6 +298,24 @@ class Prover {
     if (this.log.wants('near-miss')) await this.#refused(script, end, typos);
     const slip = { start: this.start, steps: script.steps, findRepair };
     await this.hints(end, { ko: `${file} 뒤의 상태`, en: file }, (...way) => followHintsAfter(slip, ...way));
+    await this.#trialHints(script, end);
+  }
+
+  async #trialHints({ file }: Script, end: World): Promise<void> {
+    const { lab } = this;
+    if (!lab.hasHints || !this.log.wants('hints') || !lab.exam.some((trial) => hasTrialHints(lab, trial))) return;
+    if (unmetRequiredGoals(lab, await grade(lab, end)).length > 0) return;
+
+    const solved = this.#played.get(lab.solutions[0] as Script)?.at(-1);
+    const { trials, typed, stuck, endsInLook } = await followTrialHints(lab, end, solved);
+    if (trials.length === 0) return;
+    const ids = trials.join(', ');
+    this.#find(
+      'hints',
+      { en: `hints help with ${ids} after ${file}`, ko: `${file} 뒤의 상태에서 힌트가 ${ids} 시험을 돕습니다` },
+      stuck ? [stuck] : [],
+      { detail: `${typed} typed${endsInLook ? ', then one that only looks' : ''}`, about: { ko: file, en: file } },
+    );
   }
 
   async requirement(requirement: Requirement): Promise<void> {

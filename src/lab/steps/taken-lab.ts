@@ -106,7 +106,9 @@ export function takeLab(exercise: ExerciseFile, original: LabFiles, complain: Co
     fields: {
       ...fields,
       goals: file.goals.filter(isTaken).map((goal) => (unscored.includes(goal.id) ? { ...goal, weight: 0 } : goal)),
-      hints: file.hints?.filter(({ goal }) => isTaken({ id: goal })),
+      hints: file.hints
+        ?.map((hint) => ({ ...hint, goal: [hint.goal].flat().filter((id) => isTaken({ id })) }))
+        .filter(({ goal }) => goal.length > 0),
       exam: file.exam?.filter(isTaken),
       promises: file.promises?.filter(isTaken),
     },

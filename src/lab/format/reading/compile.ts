@@ -98,7 +98,6 @@ export class Compiler {
     this.#machines = new Set([...file.machines, ...(file.topology?.machines.map(({ name }) => name) ?? [])]);
     for (const [path, mistake] of disasterMistakes(file)) this.#note(path, mistake);
     const ids = file.goals.map(({ id }) => id);
-    const hinted = [...ids, ...(file.promises ?? []).flatMap(({ id, keepsOrders }) => (keepsOrders && id) || [])];
     const topics = file.topics?.map(({ id }) => id) ?? [];
     for (const [at, id] of topics.entries())
       if (topics.indexOf(id) < at) this.#note(['topics', at, 'id'], FIELDS.sameId(id));
@@ -116,6 +115,7 @@ export class Compiler {
       const isRequired = file.passMark === undefined || goal.guard;
       return this.#goal(goal, goal.level ?? (isRequired ? 'required' : 'extended'), ['goals', at]);
     });
+    const exam = this.#exam(file, goals);
     return {
       hasHints:
         !file.locked?.includes('hints') &&
@@ -127,37 +127,46 @@ export class Compiler {
         !file.locked?.some((lock) => lock === 'hints' || lock === 'diagnosis' || lock === 'causes'),
       goals,
       repairs: file.goals.flatMap((goal, at) => this.#repair(goal, ['goals', at, 'repair'])),
-      hints: (file.hints ?? []).flatMap((hint, at): HintLadder[] => {
-        if (!hinted.includes(hint.goal)) this.#note(['hints', at, 'goal'], unknown('goal', hint.goal, hinted));
-        if (!hint.command === !hint.do) this.#note(['hints', at], FIELDS.oneOf(['command', 'do']));
-        return repeated(hint).map(({ when, ...rest }) => ({
-          ...rest,
-          at,
-          condition: when ?? null,
-          when: this.#optional(when, ['hints', at, 'when']),
-        }));
-      }),
-      exam: [
-        ...(file.exam ?? []).map((trial, at) => ({
-          ...this.#trial(trial, ['exam', at]),
-          ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
-        })),
-        ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at, file.staged ?? false)),
-        ...[...earlierServicesTrial(goals), ...this.#weaknessTrial(file), ...this.#sampleTrial(file, goals)].map(
-          (trial) => withFreeId(trial, file),
-        ),
-      ].map((trial) => ({
-        ...trial,
-        // The restart already waits for cached writes.
-        flushesFirst: !this.#isGradedOnce,
-        ...(trial.weight === 0 && file.trialPenalty && { penalty: file.trialPenalty }),
-      })),
+      hints: this.#hints(file, [...ids, ...exam.map(({ id }) => id)]),
+      exam,
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
         ...symptom,
         pattern: this.#pattern(symptom.shows, ['symptoms', at, 'shows']),
       })),
       expressions: this.#expressions,
     };
+  }
+
+  #exam(file: LabFile, goals: readonly Goal[]): Trial[] {
+    return [
+      ...(file.exam ?? []).map((trial, at) => ({
+        ...this.#trial(trial, ['exam', at]),
+        ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
+      })),
+      ...(file.promises ?? []).map((promise, at) => this.#promise(promise, at, file.staged ?? false)),
+      ...[...earlierServicesTrial(goals), ...this.#weaknessTrial(file), ...this.#sampleTrial(file, goals)].map(
+        (trial) => withFreeId(trial, file),
+      ),
+    ].map((trial) => ({
+      ...trial,
+      // The restart already waits for cached writes.
+      flushesFirst: !this.#isGradedOnce,
+      ...(trial.weight === 0 && file.trialPenalty && { penalty: file.trialPenalty }),
+    }));
+  }
+
+  /** A hint for several ids becomes one for each. */
+  #hints({ hints = [] }: LabFile, ids: readonly string[]): HintLadder[] {
+    return hints.flatMap(({ goal: named, ...hint }, at) => {
+      const goals = [named].flat();
+      for (const goal of goals) if (!ids.includes(goal)) this.#note(['hints', at, 'goal'], unknown('goal', goal, ids));
+      if (!hint.command === !hint.do) this.#note(['hints', at], FIELDS.oneOf(['command', 'do']));
+
+      return repeated(hint).flatMap(({ when, ...rest }) => {
+        const ladder = { ...rest, at, condition: when ?? null, when: this.#optional(when, ['hints', at, 'when']) };
+        return goals.map((goal) => ({ ...ladder, goal }));
+      });
+    });
   }
 
   #goal(goal: GoalFile, level: Goal['level'], path: Path): Goal {

@@ -8,11 +8,11 @@ import { LabError, type Problem, placed, problemIn } from '../../format/problem'
 import { grade } from '../../grading/goals';
 import { settle } from '../../grading/settle';
 import { weaknessesLeft } from '../../grading/weaknesses';
+import { worldsDiffer } from '../../grading/world-difference';
 import { type Finding, findingOf } from '../finding';
 import { type FindRepair, followHintsAfter } from '../follow-hints';
 import { MUTANTS } from '../messages';
 import { aftermath, failedTrial, play } from '../play';
-import { worldsDiffer } from '../world-difference';
 import { changedEffect, newWeakness } from './effects';
 import type { Candidate } from './index';
 import type { MutantKind } from './mutant';

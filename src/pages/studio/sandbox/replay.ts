@@ -3,7 +3,7 @@ import { isRepair } from '../../../authoring/recorded-faults';
 import { afterIdling, atRest, runStep, TIMED_OUT } from '../../../authoring/run-step';
 import type { Step } from '../../../authoring/script-text';
 import type { Fault } from '../../../faults/fault';
-import { worldsDiffer } from '../../../lab/prover/world-difference';
+import { worldsDiffer } from '../../../lab/grading/world-difference';
 import type { World } from '../../../world/world';
 import { editSummary } from './edit-summary';
 import type { RecordedStep } from './recorder';
