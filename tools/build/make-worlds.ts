@@ -15,6 +15,7 @@ import { parseSections, type Section } from '../../src/pages/shared/markdown/blo
 import { families } from '../../src/programs/families';
 import type { World } from '../../src/world/world';
 import { cards, readFolder } from './labs';
+import { packCheckpoints } from './pack-checkpoints';
 import type { Job } from './world-names';
 import type { Made } from './world-pool';
 
@@ -70,7 +71,7 @@ async function checkpointFiles(id: string): Promise<Made['files']> {
   const [[first, start], ...later] = worlds as [[string, World], ...[string, World][]];
   return {
     [`lab/${first}`]: JSON.stringify(folder.fold(start)),
-    [`steps/${id}`]: JSON.stringify(folder.fold(Object.fromEntries(later))),
+    [`steps/${id}`]: packCheckpoints(JSON.stringify(folder.fold(Object.fromEntries(later)))).toString('base64'),
   };
 }
 

@@ -10,7 +10,7 @@ const CACHE = join(ROOT, 'node_modules/.cache/quorate-worlds');
 /** With package-lock.json, everything that a start world can depend on. */
 const INPUTS = ['src', 'content', 'labs', 'tools/build'];
 const NOT_INPUTS =
-  /^src\/(pages\/(?!shared\/markdown\/blocks)|cli\/|conformance\/)|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
+  /^src\/(pages\/(?!shared\/markdown\/blocks)|cli\/|conformance\/)|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs|pack-checkpoints)/;
 
 let knownStamp: string | undefined;
 
@@ -24,7 +24,14 @@ function stamp(): string {
   return knownStamp;
 }
 
-export const worldFile = (name: string): string => `assets/world-${name.replace('/', '-')}-${stamp()}.json`;
+const isCompressed = (name: string) => name.startsWith('steps/');
+
+export const worldFile = (name: string): string =>
+  `assets/world-${name.replace('/', '-')}-${stamp()}.${isCompressed(name) ? 'bin' : 'json'}`;
+
+/** What to write for the text that a job has made. */
+export const fileContent = (name: string, text: string): string | Buffer =>
+  isCompressed(name) ? Buffer.from(text, 'base64') : text;
 
 const pool = new WorldPool();
 const jobs = new Map<Job, Promise<Made>>();
@@ -57,7 +64,7 @@ async function keep(job: Job, files: Made): Promise<Made> {
   return files;
 }
 
-/** The JSON of files, which are given with the jobs that make them. */
+/** The texts of files, which are given with the jobs that make them. */
 export async function madeFiles(files: ReadonlyMap<string, Job>): Promise<Map<string, string>> {
   const entries = [...files].map(async ([name, job]) => [name, (await made(job)).files[name] as string] as const);
   return new Map(await Promise.all(entries));

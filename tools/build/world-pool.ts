@@ -5,7 +5,7 @@ import { ROOT } from './graph.ts';
 import type { Job } from './world-names.ts';
 
 export interface Made {
-  /** The JSON of each file, by its name. */
+  /** The JSON of each file, by its name. Checkpoints are compressed, and in Base64. */
   readonly files: Record<string, string>;
   /** Of a lab: the families of programs that it uses. */
   readonly families?: readonly string[];

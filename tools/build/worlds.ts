@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { publish } from '../publish.mjs';
 import { cards, worldNameOf } from './labs.ts';
-import { hurry, isMade, made, madeFiles, worldFile } from './prebuilt-worlds.ts';
+import { fileContent, hurry, isMade, made, madeFiles, worldFile } from './prebuilt-worlds.ts';
 import { chapterWorlds, essentialFiles, type Job, siteWorldFiles } from './world-names.ts';
 
 const ID = 'virtual:start-worlds';
@@ -28,10 +28,12 @@ export function startWorlds({ inline = false } = {}): Plugin {
         const files = building ? (inline ? essentialFiles() : siteWorldFiles()) : new Map<string, Job>();
         const inlined = inline && [...(await madeFiles(files))].map(([name, json]) => [name, dataUrl(json)]);
         // Their names hash every lab, which a test must not read without need. They lie beside the worker's chunks.
-        const pattern = building ? basename(worldFile('*')) : '';
+        const pattern = (name: string) => JSON.stringify(building ? basename(worldFile(name)) : '');
         const url = inlined
           ? `new Map(${JSON.stringify(inlined)}).get(name)`
-          : `${JSON.stringify(pattern)}.replace('*', name.replace('/', '-'))`;
+          : `name.startsWith('steps/')
+              ? ${pattern('steps/*')}.replace('*', name.replace('steps/', ''))
+              : ${pattern('*')}.replace('*', name.replace('/', '-'))`;
         return `const names = new Set(${JSON.stringify([...files.keys()])});
           export const prebuilt = (name) => (names.has(name) ? ${url} : undefined);
           export const labWorlds = new Map(${JSON.stringify(labWorlds)});`;
@@ -73,8 +75,8 @@ export function worldFiles(): Plugin {
       makeWorlds().catch(() => {});
     },
     async generateBundle() {
-      for (const [name, source] of await makeWorlds())
-        this.emitFile({ type: 'asset', fileName: worldFile(name), source });
+      for (const [name, text] of await makeWorlds())
+        this.emitFile({ type: 'asset', fileName: worldFile(name), source: fileContent(name, text) });
     },
   };
 }
@@ -86,7 +88,7 @@ export function completeSite(folder: string): (url: string) => Promise<void> | u
     const path = join(folder, worldFile(name));
     if (existsSync(path)) continue;
     const written = made(job).then(({ files }) => {
-      writeFileSync(`${path}.new`, files[name] as string);
+      writeFileSync(`${path}.new`, fileContent(name, files[name] as string));
       return publish(`${path}.new`, path);
     });
     pending.set(basename(path), { job, written });

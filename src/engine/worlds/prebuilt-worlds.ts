@@ -5,6 +5,7 @@ import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from '../../la
 import type { World } from '../../world/world';
 import { fetchFile } from '../downloads/download';
 import type { LabPreview } from '../labs/preview';
+import { fetchCheckpoints } from '../steps/checkpoint-file';
 
 /** The start world when no lab is open, and the first lab's. */
 export const FIRST_WORLD = 'bare';
@@ -56,5 +57,9 @@ export async function fetchPrebuilt<Content>(name: string): Promise<Content | un
   early.delete(name);
   if (started) return started as Promise<Content | undefined>;
   const url = prebuilt(name);
-  return url === undefined ? undefined : fetchFile(url, async (body) => JSON.parse(await body.text()) as Content);
+  if (url === undefined) return undefined;
+
+  return name.startsWith('steps/')
+    ? fetchCheckpoints<Content>(url)
+    : fetchFile(url, async (body) => JSON.parse(await body.text()) as Content);
 }
