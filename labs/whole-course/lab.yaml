@@ -95,10 +95,8 @@ steps:
             - holds: machines.node4.cluster.quorate && !machines.node4.cluster.nodes.exists(name, name.startsWith('node3'))
               otherwise: {ko: node4가 멤버가 아니거나 node3이 아직 클러스터에 있습니다., en: 'node4 is not a member, or node3 still is.'}
         - id: rolled-back
-          text: {ko: 시연을 마치고 네 머신을 스냅샷으로 되돌렸습니다., en: 'After the demonstration, all four machines are back at their snapshots.'}
+          text: {ko: 스냅샷을 만들 때처럼 네 머신에 클러스터 소프트웨어가 없습니다., en: 'All four machines are without cluster software, as at their snapshots.'}
           checks:
-            - holds: reached('prepared')
-              otherwise: {ko: 아직 되돌릴 것이 없습니다. 첫 번째 절부터 시작합니다., en: There is nothing to roll back yet. Begin with the first section.}
             - &running
               each: *nodes
               holds: machines.$node.running
@@ -106,10 +104,15 @@ steps:
             - each: *nodes
               holds: "!('pcs' in machines.$node.packages)"
               otherwise: {ko: $node에 아직 pcs가 설치되어 있습니다., en: pcs is still installed on $node.}
+            - &no-cluster
+              each: *nodes
+              holds: '!machines.$node.cluster.configured'
+              otherwise: {ko: $node에 아직 클러스터 설정이 있습니다., en: $node still has a cluster configuration.}
     exercise:
       lab: cluster-lab
       # A snapshot may have them, and the first exercise has given points for them.
       unscored: [network, names]
+      anew: [pcs, cluster]
       ends: all
 
   - id: members
@@ -118,6 +121,8 @@ steps:
       lab: node-add-remove
       # Whoever prepared all four nodes for the last exercise has done this.
       unscored: [node4-ready]
+      # The first cluster's slides add and remove nodes too.
+      anew: [cluster]
 
   - id: iscsi
     title: {ko: iSCSI 공유 디스크, en: Shared disks over iSCSI}
@@ -142,10 +147,8 @@ steps:
               holds: size(machines.$node.initiator.disks) >= 3
               otherwise: {ko: $node에 보이는 iSCSI 디스크가 세 개보다 적습니다., en: $node sees fewer than three iSCSI disks.}
         - id: restored
-          text: {ko: 시연을 마치고 node4를 타깃이 없는 상태로 되돌렸습니다., en: 'After the demonstration, node4 is back without a target.'}
+          text: {ko: 시연하기 전처럼 node4에 타깃이 없습니다., en: 'node4 is without a target, as before the demonstration.'}
           checks:
-            - holds: reached('target')
-              otherwise: {ko: 아직 되돌릴 것이 없습니다. 타깃부터 만듭니다., en: There is nothing to restore yet. Set up the target first.}
             - *running
             - &no-target
               holds: size(machines.node4.target.backstores) == 0
@@ -158,6 +161,7 @@ steps:
                 en: /etc/target/saveconfig.json on node4 still has backstores.
     exercise:
       lab: iscsi
+      anew: [backstores]
       machines: *from-node4
       hints:
         - goal: disks
@@ -197,9 +201,7 @@ steps:
           text: {ko: 클러스터와 타깃이 남아 있지 않습니다., en: Neither the cluster nor the target is left.}
           checks:
             - *running
-            - each: *nodes
-              holds: '!machines.$node.cluster.configured'
-              otherwise: {ko: $node에 아직 클러스터 설정이 있습니다., en: $node still has a cluster configuration.}
+            - *no-cluster
             - *no-target
             - *no-saved-target
         - id: ready
@@ -225,6 +227,7 @@ steps:
             - servedAt: {address: 'node1.example.com:2224', from: node4}
     exercise:
       lab: pcs-lab
+      anew: [cluster, backstores]
       # Later slides need the target on node4. Where node2 is meant as the node that stays out, it is kept.
       replace:
         node2: node4

@@ -18,6 +18,7 @@ import { parseScore } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
 import { selectElements, selectPaths } from '../../xml/xpath';
 import { admissions, writableBy } from './access';
+import { isBroughtBack } from './brought-back';
 import { celInput } from './cel-input';
 import { areApart, follows, lossPolicyOf, preferenceOf, waitsFor } from './constraints';
 import { fenceDevicesOf } from './fence-devices';
@@ -130,6 +131,7 @@ export function functions(present: () => World | null) {
       return cluster ? propertyOf(cluster.cib, name) : '';
     }),
     celFunc('reached', [STRING], BOOL, (goal) => Object.hasOwn(present()?.lab?.reached ?? {}, goal)),
+    celFunc('broughtBack', [STRING], BOOL, (thing) => isBroughtBack(present() as World, thing)),
     celFunc('wasBroken', [STRING], BOOL, (always) =>
       (present()?.lab?.invariants ?? []).some(
         ({ condition, brokenAt }) => condition === always && brokenAt !== undefined,
@@ -191,6 +193,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   property: 'property(name)',
   seconds: 'seconds(duration)',
   reached: 'reached(goal)',
+  broughtBack: 'broughtBack(thing)',
   wasBroken: 'wasBroken(condition)',
   score: 'score(text)',
   sum: 'sum(list)',

@@ -1,6 +1,7 @@
 /** The check `stillWorks` and its trial: clients still get what they got when the lab began. */
 import { lvmFacts } from '../../analysis/facts/lvm';
 import { findResources } from '../../analysis/facts/primitives';
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { problemText } from '../../analysis/judge/messages';
 import { type Observation, observe, type ServiceState } from '../../analysis/judge/observe';
 import { ask } from '../../analysis/judge/request';
@@ -23,6 +24,10 @@ const MESSAGES = {
     en: `${service} worked when you began, and no longer does.`,
   }),
   gone: { ko: '클러스터 구성에 없습니다.', en: "It is no longer in the cluster's configuration." },
+  stopped: {
+    ko: '이 클러스터가 어느 노드에서도 실행되고 있지 않습니다.',
+    en: 'This cluster is not running on any node.',
+  },
   disabled: (resource: string): Translated => ({
     ko: `${resource} 리소스가 비활성화되어 있습니다.`,
     en: `${resource} is disabled.`,
@@ -46,11 +51,11 @@ const MESSAGES = {
   none: { ko: '시작할 때 동작하던 서비스가 없습니다.', en: 'No service was working when you began.' },
 };
 
+const disabledIn = ({ disabled, isDisabled, primitives }: Service) => [...disabled, ...(isDisabled ? primitives : [])];
+
 /** Another service may answer at its address by chance, so what it is made of comes first. */
 function lostPart(earlier: Service, now: Service): Translated | null {
-  const disabled = [...now.disabled, ...(now.isDisabled ? now.primitives : [])].find(({ id }) =>
-    earlier.primitives.some((each) => each.id === id),
-  );
+  const disabled = disabledIn(now).find(({ id }) => earlier.primitives.some((each) => each.id === id));
   if (disabled) return MESSAGES.disabled(disabled.id);
 
   const address = addressesOf(earlier).find((each) => !addressesOf(now).includes(each));
@@ -100,18 +105,44 @@ function complaintAbout(earlier: ServiceState, then: Observation, now: Observati
   );
 }
 
-async function earlierServices({ lab, except = [] }: StillWorks, world: World): Promise<EarlierService[]> {
+/** The start, once it has settled, and those of its services that the check is about. */
+async function servicesAtStart({ lab, except = [] }: StillWorks, world: World) {
   const { observation: then } = await checkBaselineOf(unwatched(await startOf(lab(), originOf(world))));
   const ended = except.flatMap(
     (selector) => findResources(then.world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id) ?? [],
   );
-  const working = then.services.filter(
-    ({ problem, service: { id, primitives } }) =>
-      !problem && !ended.includes(id) && primitives.some(({ type }) => type !== 'Dummy'),
+  const kept = then.services.filter(
+    ({ service: { id, primitives } }) => !ended.includes(id) && primitives.some(({ type }) => type !== 'Dummy'),
   );
+  return { then, kept };
+}
+
+async function earlierServices(check: StillWorks, world: World): Promise<EarlierService[]> {
+  const { then, kept } = await servicesAtStart(check, world);
+  const working = kept.filter(({ problem }) => !problem);
 
   const now = observe(world, then);
   return working.map((state) => ({ id: state.service.id, complaint: complaintAbout(state, then, now) }));
+}
+
+/** A cluster that runs nowhere shows no services at all. */
+function stoppedClusters(world: World): string[] {
+  const clusters = Object.values(worldFacts(world).machines).map(({ cluster }) => cluster);
+  const running = clusters.filter(({ online }) => online.length > 0).map(({ name }) => name);
+  const stopped = clusters.filter(({ configured, name }) => configured && !running.includes(name));
+  return [...new Set(stopped.map(({ name }) => name))];
+}
+
+/** The services and clusters that are configured at the start but don't work, so that the check would overlook them. */
+export async function downAtStart(check: StillWorks, world: World): Promise<{ id: string; reason: Translated }[]> {
+  const { then, kept } = await servicesAtStart(check, world);
+  const services = kept.flatMap((state) => {
+    const [disabled] = disabledIn(state.service);
+    const reason = disabled ? MESSAGES.disabled(disabled.id) : complaintOf(state);
+    return reason ? { id: state.service.id, reason } : [];
+  });
+
+  return [...stoppedClusters(then.world).map((id) => ({ id, reason: MESSAGES.stopped })), ...services];
 }
 
 const complaintsOf = (services: readonly EarlierService[]): Translated[] =>

@@ -1,6 +1,6 @@
 /** How a part begins on the machines that a student has. */
 import { worldFacts } from '../../analysis/facts/world-facts';
-import type { Translated } from '../../text/translated';
+import { asTranslated, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import type { Goal, Lab } from '../format/model';
@@ -11,9 +11,10 @@ import { progressAtStart } from '../worlds/progress';
 export interface Obstacle {
   /**
    * `unfinished`: a goal of its slides is open. `built`: one of its own goals is met already, and would earn points for the
-   * demonstration. `broken`: something that must hold all the time doesn't, and could never be made good.
+   * demonstration. `broken`: something that must hold all the time doesn't, and could never be made good. `down`: an
+   * earlier service doesn't work, and so wouldn't be guarded. `goal` is then its name.
    */
-  readonly kind: 'unfinished' | 'built' | 'broken';
+  readonly kind: 'unfinished' | 'built' | 'broken' | 'down';
   readonly goal: Translated;
   readonly reason?: Translated;
 }
@@ -42,6 +43,14 @@ export async function obstaclesToLeave(from: Lab, to: Lab, world: World): Promis
   }));
 }
 
+async function servicesDown({ goals }: Lab, start: World): Promise<Obstacle[]> {
+  const [check] = goals.flatMap(({ checks }) => checks.flatMap(({ behaviour }) => behaviour?.stillWorks ?? []));
+  if (!check) return [];
+
+  const down = await (await import('../grading/still-works')).downAtStart(check, start);
+  return down.map(({ id, reason }) => ({ kind: 'down', goal: asTranslated(id), reason }));
+}
+
 /** What keeps `start` from being a fair start of `lab`. */
 export async function obstaclesToBegin(lab: Lab, start: World): Promise<Obstacle[]> {
   if (lab.part?.kind !== 'exercise') return [];
@@ -58,5 +67,6 @@ export async function obstaclesToBegin(lab: Lab, start: World): Promise<Obstacle
   return [
     ...built.map(({ text }): Obstacle => ({ kind: 'built', goal: text })),
     ...broken.map(({ text }): Obstacle => ({ kind: 'broken', goal: text })),
+    ...(await servicesDown(lab, start)),
   ];
 }

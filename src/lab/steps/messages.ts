@@ -46,3 +46,22 @@ export const EARLIER_GOAL: Translated = {
   ko: '앞에서 만든 서비스가 계속 동작합니다.',
   en: 'What you built earlier goes on working.',
 };
+
+export const ANEW = {
+  goal: {
+    ko: '시연에서 만든 것을 되살리지 않습니다.',
+    en: "You don't bring back what the demonstration built.",
+  },
+  pcs: {
+    ko: '연습문제를 시작하기 전에 pcs를 설치한 머신을 되살렸습니다.',
+    en: 'A machine was brought back on which pcs had been installed before the exercise.',
+  },
+  cluster: {
+    ko: '연습문제를 시작하기 전에 만든 클러스터를 되살렸습니다.',
+    en: 'A cluster from before the exercise was brought back.',
+  },
+  backstores: {
+    ko: '연습문제를 시작하기 전에 만든 백스토어를 되살렸습니다.',
+    en: 'A backstore from before the exercise was brought back.',
+  },
+} satisfies Record<string, Translated>;

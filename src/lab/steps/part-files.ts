@@ -5,8 +5,9 @@ import type { LabFiles } from '../format/files';
 import { textFor } from '../format/languages';
 import { LabError, placed } from '../format/problem';
 import type { Path } from '../format/reading/source';
-import type { GoalFile, LabFile } from '../format/schema';
-import { EARLIER_GOAL, STEPS } from './messages';
+import type { LabFile } from '../format/schema';
+import { guardsOf } from './guards';
+import { STEPS } from './messages';
 import type { Part } from './outline';
 import type { ExerciseFile, StepFile } from './schema';
 import { readSteppedLab, type SteppedLab } from './stepped-lab';
@@ -50,21 +51,14 @@ function merged<Entry extends { readonly id?: string }>(taken: readonly Entry[] 
   return [...kept, ...own.filter((entry) => !kept.includes(entry))];
 }
 
-const earlierGoal = (ends: readonly string[] = []): GoalFile => ({
-  id: 'earlier',
-  guard: true,
-  text: EARLIER_GOAL,
-  settling: '!idle',
-  checks: [{ stillWorks: { except: [...ends] } }],
-});
-
-function exerciseFields({ lab, replace, without, unscored, ends, ...own }: ExerciseFile, taken: Partial<LabFile>) {
+function exerciseFields(exercise: ExerciseFile, taken: Partial<LabFile>) {
+  const { lab, replace, without, unscored, anew, ends, ...own } = exercise;
   const tolerated = [taken.tolerated ?? [], own.tolerated ?? []];
 
   return {
     ...taken,
     ...own,
-    goals: [...merged(taken.goals, own.goals), ...(ends === 'all' ? [] : [earlierGoal(ends)])],
+    goals: [...merged(taken.goals, own.goals), ...guardsOf(exercise)],
     // The first hint that fits is given.
     hints: [...(own.hints ?? []), ...(taken.hints ?? [])],
     exam: merged(taken.exam, own.exam),

@@ -96,6 +96,27 @@ test('a service that the student had removed before the exercise is not asked fo
   expect((await grade(page, await resultOf(page))).score.passed).toBe(true);
 });
 
+test.each([
+  ['pcs resource disable web --wait', 'pcs resource enable web', 'web', /is disabled/],
+  ['pcs resource disable website --wait', 'pcs resource enable website', 'web', /^website is disabled/],
+  ['pcs node standby --all --wait', 'pcs node unstandby --all', 'web', /./],
+  ['pcs cluster stop --all', 'pcs cluster start --all --wait', expect.any(String), /not running on any node/],
+])('after %s, the exercise names what is down, and begins once it is back', async (down, up, name, reason) => {
+  const page = await open();
+  await goOn(page, 'day--address--slides');
+  await page.type(0, `touch plan; ${down}`);
+  expect(await goOn(page, 'day--address')).toEqual([
+    {
+      kind: 'down',
+      goal: { ko: name, en: name },
+      reason: { ko: expect.any(String), en: expect.stringMatching(reason) },
+    },
+  ]);
+
+  await page.type(0, up);
+  expect(await goOn(page, 'day--address')).toEqual([]);
+});
+
 test('an open editor is named before going on, and a prompt is not', async () => {
   const page = await open();
   await page.type(0, 'true');

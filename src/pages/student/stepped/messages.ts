@@ -23,6 +23,7 @@ const en = {
     built:
       'Your machines already meet these goals, which you must reach in the exercise itself. Take that work back, and try again.',
     broken: 'These must hold throughout the exercise, and don’t hold now. Repair that, and try again.',
+    down: 'What you built earlier must go on working, and these don’t work now. Start or repair them, or delete what you no longer need. Then try again.',
     catchUp: 'Or begin it at its checkpoint',
   },
   goOn: {
@@ -71,6 +72,7 @@ const ko: typeof en = {
     built:
       '다음 목표는 연습문제에서 직접 달성해야 하는데 이미 충족되어 있습니다. 해당 작업을 되돌린 뒤 다시 시도하십시오.',
     broken: '다음 조건은 연습문제 내내 지켜져야 하는데 지금은 그렇지 않습니다. 복구한 뒤 다시 시도하십시오.',
+    down: '앞에서 만든 서비스는 계속 동작해야 하는데 다음 항목이 지금 동작하지 않습니다. 시작하거나 복구하고, 더 필요 없는 것은 삭제한 뒤 다시 시도하십시오.',
     catchUp: '또는 체크포인트에서 시작하기',
   },
   goOn: {
