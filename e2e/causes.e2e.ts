@@ -7,7 +7,7 @@ import { Student } from './student';
 const setting = (value: string) =>
   `sed -i 's/^.*system_id_source = .*/system_id_source = "${value}"/' /etc/lvm/lvm.conf`;
 
-test('the hints name the line with the slip, and their repair meets the goal', async ({ page }, testInfo) => {
+test('the hints name the line with the slip, and their command meets the goal', async ({ page }, testInfo) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   const student = new Student(page);
   await student.open('en', { lab: 'lvm' });
@@ -41,7 +41,7 @@ test('the hints name the line with the slip, and their repair meets the goal', a
   await expect(pane.locator('[data-repair]')).toHaveCount(0);
   await pane.getByRole('button', { name: 'See it yourself' }).click();
   await pane.getByRole('button', { name: 'Show my line in the terminal' }).click();
-  await pane.getByRole('button', { name: 'Show the repair' }).click();
+  await pane.getByRole('button', { name: 'Show the next hint' }).click();
   await expect(pane.locator('[data-repair]')).toContainText('uname', { timeout: 120_000 });
   await page.screenshot({ path: testInfo.outputPath('ladder.png') });
   expect(await accessibilityProblems(page)).toEqual([]);
@@ -61,7 +61,7 @@ test('the class page groups open results by their cause', async ({ page }, testI
   await checkResults(page, page.url(), { 'one.json': file });
   const causes = page.getByRole('region', { name: 'Causes' });
   await causes.getByRole('button', { name: 'Find the cause of 1 open result' }).click();
-  await expect(causes.getByRole('listitem')).toContainText('1 student: a mistake in adduser on node4Student 1', {
+  await expect(causes.getByRole('listitem')).toContainText('1 student: a slip in adduserStudent 1', {
     timeout: 120_000,
   });
   await causes.locator('summary').click();
@@ -70,5 +70,5 @@ test('the class page groups open results by their cause', async ({ page }, testI
   expect(await accessibilityProblems(page)).toEqual([]);
 
   await page.getByRole('link', { name: 'Gradebook' }).click();
-  await expect(causes).toContainText('a mistake in adduser on node4');
+  await expect(causes).toContainText('a slip in adduser');
 });

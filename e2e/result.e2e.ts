@@ -8,7 +8,9 @@ const SLOW = { timeout: 120_000 };
 
 const press = (page: Page, name: string) => page.getByRole('button', { name }).first().press('Enter', SLOW);
 
-test('a failed task shows the student’s line, also after a reload, and its repair passes', async ({ page }, info) => {
+test('a failed task shows the student’s line, also after a reload, and its correction passes', async ({
+  page,
+}, info) => {
   const student = new Student(page);
   const card = page.locator('[data-card]').first();
   const finish = async () => {
@@ -35,12 +37,11 @@ test('a failed task shows the student’s line, also after a reload, and its rep
 
   await press(page, 'Back to my work');
   await expect(page.getByRole('region', { name: 'Hint' }).locator('mark')).toContainText('50s', SLOW);
-  await press(page, 'Show the repair');
-  await expect(card.locator('[data-repair]')).toBeInViewport(SLOW);
   await page.screenshot({ path: info.outputPath('hint.png') });
 
+  const word = await card.locator('p', { hasText: /^Try / }).locator('code').textContent();
   await student.focusTerminal('prod1');
-  for (const command of await card.locator('[data-repair] pre').allTextContents()) await student.type(command, 'prod1');
+  await student.type(`pcs resource update booking-web op monitor ${word} timeout=30s --wait`, 'prod1');
   await finish();
   await expect(page.locator('.score-total h2')).toHaveText('Passed', SLOW);
 });

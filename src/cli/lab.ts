@@ -1,5 +1,5 @@
 import { exerciseWarnings } from '../authoring/explicit/open-questions';
-import { findRepair } from '../explain/script-repair';
+import { findsSlip } from '../explain/slip/in-script';
 import type { Catalogue } from '../lab/catalogue';
 import { LabError, problemText } from '../lab/format/problem';
 import { studentSeed } from '../lab/format/variables';
@@ -90,7 +90,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       id,
       seed,
       find,
-      findRepair,
+      findsSlip,
       findQuestions: exerciseWarnings,
       tools,
       strict: values.strict,

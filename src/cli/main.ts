@@ -85,7 +85,7 @@ Exits with 0, and with 2 for bad input.
     help: `import makes a lab of an exercise in Markdown, or of a terminal's transcript, and exits with 1 if a line or the result fails.
 check proves that a lab is solvable and that its grading can fail. pack makes a zip or a link for students, without the solutions.
 serve shows a folder's lab in the page, as it is at each reload.
-explain names the line of a script or a student's result that makes a goal or trial fail, and the commands that repair it.
+explain tells what fails in a script or a student's result, its cause if one is known, and the next hint.
 It exits with 1 if something fails.
 changes lists the lasting changes of a script or result that neither the lab's text nor its solution makes, and cautions.
 

@@ -1,28 +1,27 @@
 import type { Command } from '../analysis/diagnosis/cause';
 import type { ShownLine } from '../lab/grading/hint';
 import type { Translated } from '../text/translated';
-import type { Card } from './card/card';
+import type { Card } from './card';
 import type { TypedCommand } from './work/line';
 
-/** Why a check fails, as confirmed in a copy. */
+/** Why a check fails. */
 export interface Cause {
-  /** `next`: nothing is wrong, the work is just not finished. `refused`: no cure was found, but this is refused. */
-  readonly kind: 'change' | 'leave-out' | 'add' | 'repeat' | 'move' | 'machine' | 'next' | 'refused';
+  /** `change`: a misconception, a rule, a slip or lost data. `refused`: only the cluster's diagnosis. `next`: only an open goal. */
+  readonly kind: 'change' | 'refused' | 'next';
   /** A few words that are the same for all students with this cause. */
   readonly label: Translated;
-  /** The facts, and the notes of the cards. */
   readonly text: Translated;
-  /** A command that shows the fact that `text` states. */
+  /** A command that shows what `text` states. */
   readonly look?: Command;
-  /** How it leads to the failure, if that is known. */
+  /** The written explanation, if `text` is something else. */
   readonly mechanism?: Translated;
-  /** The student's lines that it is about. A missing step has none, unless one failed in its place. */
+  /** The student's lines that it is about. */
   readonly lines: readonly ShownLine[];
   /** Where the work has to change. */
   readonly machines: readonly string[];
-  /** What the replay typed instead, or in addition. */
+  /** What the replay typed in place of a slip. */
   readonly corrected: readonly Command[];
-  /** The first command that has to be undone if there is no repair. */
+  /** The first command that has to be undone to take the lines back. */
   readonly undoBefore?: TypedCommand;
 }
 
@@ -32,20 +31,20 @@ export interface Explanation {
   readonly seen: Translated;
   /** A command that shows it. */
   readonly look?: Command;
-  /** Null if no change was found that makes the check pass, and nothing is refused. */
+  /** Null if none is known. */
   readonly cause: Cause | null;
-  /** One for each cause, or one that says that none was found. */
+  /** There is one. */
   readonly cards: readonly Card[];
-  /** The failed trials that pass with the same change. */
+  /** The failed trial that the card is about. */
   readonly trials: readonly string[];
-  /** Commands that make the check pass from the present state. Null if none were found; absent until they are looked for. */
+  /** The commands of the next hint. Null if it has none; absent until they are tried. */
   readonly repair?: readonly Command[] | null;
-  /** Right after the repair, the whole goal was met in the copy, or every trial that had failed was passed. */
+  /** In a copy, the goal was met or the trial was passed right after those commands. A disaster isn't played for this. */
   readonly isRepaired?: boolean;
-  /** The goal is a question. It isn't searched, since the cause would be its answer. */
+  /** The goal is a question. It gets no cause, since that would be its answer. */
   readonly isQuestion?: true;
-  /** The trial is a disaster. It isn't searched, since any design is allowed. */
+  /** The trial is a disaster, which any design may survive. */
   readonly isDisaster?: true;
-  /** How many experiments it took. */
+  /** How many corrections were replayed. */
   readonly replays: number;
 }

@@ -1,17 +1,18 @@
-/** An explanation as the three steps of a hint: what was seen, the student's line, and the repair. */
+/** An explanation as the three steps of a hint: what was seen, the cause, and the next command. */
 import type { HintLadder, Lab } from '../lab/format/model';
 import { ladderFor } from '../lab/grading/advice';
 import { grade, gradeQuickly } from '../lab/grading/goals';
 import { HINT_STEPS, type Hint } from '../lab/grading/hint';
 import { joined, type Translated } from '../text/translated';
 import type { World } from '../world/world';
-import type { Card } from './card/card';
-import { namesIn } from './edits/tokens';
+import type { Card } from './card';
 import type { Explanation } from './explanation';
 import { MESSAGES } from './messages';
-import { lookAt, seenOf } from './observation';
-import { causeText, remedyOf, seenText, withoutCauseText } from './report';
+import { causeText, seenText } from './report';
+import { lookAt } from './seen/look';
+import { seenOf } from './seen/observation';
 import { standingOf } from './subject';
+import { namesIn } from './words/tokens';
 
 export interface Rung extends Hint {
   /** The page shows these in place of the text. Only the last rung's have their repairs. */
@@ -80,11 +81,8 @@ interface SearchState {
   readonly progress?: Hint['progress'];
 }
 
-/** A next step or a refusal may still give way to the author's hint, so it is told only at the end. */
-export function isCauseKnown({ explanation }: SearchState): boolean {
-  const kind = explanation?.cause?.kind;
-  return kind !== undefined && kind !== 'next' && kind !== 'refused';
-}
+/** The cluster's diagnosis may still give way to the author's hint, so it is told only at the end. */
+export const isCauseKnown = ({ explanation }: SearchState): boolean => explanation?.cause?.kind === 'change';
 
 /** The cause has no text of its own after `withoutRepair`. */
 function withTextOfCards({ cards = [], ...hint }: Rung): Rung {
@@ -100,29 +98,29 @@ export function rungsOf(first: Hint, state: SearchState): Rung[] {
   if (hasFailed) return [first, { ...rung(goal, 1, FAILED), hasFailed }];
   if (!isFinal && !isCauseKnown(state))
     return [first, { ...rung(goal, 1, MESSAGES.searching), progress: progress ?? unknown }];
-  const cause = explanation?.cause;
-  const cards = explanation?.cards.map(({ repair: _, ...card }) => card);
-  if (!explanation || !cause) {
-    const last = { ...rung(goal, 1, isSolved ? MESSAGES.solved : withoutCauseText(explanation ?? {})), cards };
+  if (!explanation) {
+    const last = rung(goal, 1, isSolved ? MESSAGES.solved : MESSAGES.noCause);
     return [first, last].map((each) => ({ ...each, steps: 2 }));
   }
 
-  const { lines, machines } = cause;
+  const { cause, trials, cards, subject, look } = explanation;
+  const { lines = [], machines = [] } = cause ?? {};
   const second = {
-    ...rung(goal, 1, causeText(cause, explanation.look)),
+    ...rung(goal, 1, cause ? causeText(cause) : explanation.seen),
     lines,
     machines,
-    trials: explanation.trials,
-    cards,
+    trials,
+    cards: cards.map(({ repair: _, ...card }) => card),
   };
   if (withholdsRepair) return [first, withTextOfCards(second)].map((each) => ({ ...each, steps: 2 }));
 
-  const remedy = remedyOf(explanation);
-  const [type = null, ...thenType] = remedy.commands;
-  const third = isFinal
-    ? { ...rung(goal, 2, remedy.text), type, thenType, cards: explanation.cards }
-    : { ...rung(goal, 2, MESSAGES.repairing), progress: unknown };
-  // The slip may belong to a later check of the goal than the one that was shown first.
-  const isOwn = explanation.subject.kind === 'goal' && lines.length > 0 && explanation.look;
-  return [isOwn ? rung(goal, 0, seenText(explanation)) : first, second, third];
+  // The check that fails now needn't be the one that was shown first.
+  const seen = subject.kind === 'goal' && lines.length > 0 && look ? rung(goal, 0, seenText(explanation)) : first;
+  if (!isFinal) return [seen, second, { ...rung(goal, 2, MESSAGES.repairing), progress: unknown }];
+
+  const repair = cards[0]?.repair;
+  if (!repair) return [seen, second].map((each) => ({ ...each, steps: 2 }));
+
+  const [type = null, ...thenType] = repair.commands;
+  return [seen, second, { ...rung(goal, 2, repair.text), type, thenType, cards }];
 }

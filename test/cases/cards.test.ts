@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Card } from '../../src/explain/card/card';
+import type { Card } from '../../src/explain/card';
 import { explain, firstQuestion, type Question } from '../../src/explain/explain';
 import { reportOf } from '../../src/explain/report';
 import { everydayIf, RELEASE_ONLY } from '../../src/kernel/test-runs';

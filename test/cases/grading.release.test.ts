@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { labCatalogue, readLabFiles } from '../../src/cli/labs';
-import { findRepair } from '../../src/explain/script-repair';
+import { findsSlip } from '../../src/explain/slip/in-script';
 import type { LabFiles } from '../../src/lab/format/files';
 import { checkLab } from '../../src/lab/prover/check';
 import type { Demand } from '../../src/lab/prover/demands';
@@ -45,7 +45,7 @@ async function findingsOf(id: string, files: LabFiles, only: Demand[]) {
     id,
     seed: 1,
     only,
-    findRepair,
+    findsSlip,
     find: (other) => course.lab(other),
   });
   expect(findings.filter(({ kind, holds }) => kind === 'read' && !holds)).toEqual([]);

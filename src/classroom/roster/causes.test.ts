@@ -18,8 +18,8 @@ test('students with one label form a group, and the commonest slip comes first',
     cause('next', 'n'),
     cause('next', 'n'),
     cause('change', 'a'),
-    cause('add', 'b'),
-    cause('repeat', 'b'),
+    cause('change', 'b'),
+    cause('refused', 'b'),
   ];
   const groups = groupsByCause(causes.map((each, at) => ({ name: `s${at}`, cause: each })));
   expect(groups.map((group) => [group.cause?.label.en, group.names.join()])).toEqual([

@@ -15,7 +15,7 @@ export const failingRows = (roster: readonly Row[]): Row[] =>
       !superseded && verified && (standing === 'open' || verified.exam?.passed === false),
   );
 
-/** Slips come first, the most common before the others. Then come unfinished work, and unknown causes. */
+/** Known causes come first, the most common before the others. Then come open goals, and results without a card. */
 export function groupsByCause(students: readonly { name: string; cause: Cause | null }[]): CauseGroup[] {
   const rankOf = ({ cause }: CauseGroup) => (cause === null ? 2 : cause.kind === 'next' ? 1 : 0);
   return [...groupBy(students, ({ cause }) => cause?.label.en).values()]

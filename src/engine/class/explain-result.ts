@@ -1,7 +1,6 @@
-import { TASK_KEY } from '../../drills/lab-files';
-import type { Card } from '../../explain/card/card';
+import type { Card } from '../../explain/card';
 import { explain, firstQuestion } from '../../explain/explain';
-import type { Cause } from '../../explain/explanation';
+import type { Cause, Explanation } from '../../explain/explanation';
 import type { Work } from '../../explain/work/line';
 import { cameToRest, Replay } from '../../explain/work/replay';
 import type { LabFiles } from '../../lab/format/files';
@@ -9,7 +8,6 @@ import type { Lab } from '../../lab/format/model';
 import { readLab } from '../../lab/format/read-lab';
 import { offerStart } from '../../lab/worlds/starts';
 import { MistakeError } from '../../text/mistake';
-import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { gradedWork } from '../explain/graded-work';
 import { labIdOf, stageWithLab } from '../replay/lab-stage';
@@ -47,28 +45,28 @@ export async function workOfResult(
   return { lab, work, present: gradedWork(closed) };
 }
 
-const unfinishedTask = ({ ko, en }: Translated): Translated => ({
-  ko: `끝내지 않은 과제: ${ko}`,
-  en: `task not finished: ${en}`,
-});
+/** Results without a known cause are grouped by the first goal or trial that they fail. */
+function openSubject({ subject: { kind, title }, seen }: Explanation): Cause {
+  const label =
+    kind === 'goal'
+      ? { ko: `달성하지 못한 목표: ${title.ko}`, en: `goal not met: ${title.en}` }
+      : { ko: `실패한 테스트: ${title.ko}`, en: `failed trial: ${title.en}` };
+
+  return { kind: 'next', label, text: seen, lines: [], machines: [], corrected: [] };
+}
 
 export interface ResultCause extends Cause {
   readonly cards: readonly Card[];
 }
 
-/** Why a result misses a goal or fails the test; null if no cause is found. Throws RefusalError. */
+/** Why a result misses a goal or fails the test; null if it does neither, or can't be replayed. Throws RefusalError. */
 export async function causeOfResult(stage: Stage, files: LabFiles, text: string): Promise<ResultCause | null> {
   const { lab, work, present } = await workOfResult(stage, files, text);
   try {
     const replay = await Replay.of(lab, work);
     const question = await firstQuestion(lab, await cameToRest(lab, present));
     const found = question && (await explain(replay, question, { present, withoutRepair: true }));
-    if (!found?.cause) return null;
-
-    // Tasks may be done in any order, so one that was skipped has no next step.
-    const isSkipped = found.cause.kind === 'next' && TASK_KEY in lab.files;
-    const label = isSkipped ? unfinishedTask(found.subject.title) : found.cause.label;
-    return { ...found.cause, label, cards: found.cards };
+    return found && { ...(found.cause ?? openSubject(found)), cards: found.cards };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;

@@ -1,7 +1,7 @@
 import { readTaskKey } from '../../drills/tasks/key';
 import type { Explanation } from '../../explain/explanation';
 import { firstRung, isCauseKnown, rungsOf } from '../../explain/ladder';
-import { forOpenShells } from '../../explain/repair/open-shells';
+import { forOpenShells } from '../../explain/open-shells';
 import { withoutRepair } from '../../explain/without-repair';
 import type { Lab } from '../../lab/format/model';
 import { sittingOf } from '../../lab/format/sitting-key';
@@ -67,7 +67,7 @@ function asTypedNow(hint: Hint, world: World): Hint {
   return { ...hint, type, thenType, cards };
 }
 
-/** Gives hints from a search of the student's own lines. Where that finds no slip, the author's hints are used. */
+/** Gives hints with a card about the student's own work. Where no cause is known, the author's hints are used as they are. */
 export class Explainer implements ExplainerPort {
   readonly #ladders = new Map<string, Ladder>();
   readonly #record: CauseRecord;
@@ -113,9 +113,7 @@ export class Explainer implements ExplainerPort {
     else if (!isCurrent) this.prepare(lab);
     engine.wake();
 
-    const cause = ladder.explanation?.cause;
-    const isSlip = cause && ((cause.kind !== 'next' && cause.kind !== 'refused') || cause.lines.length > 0);
-    if (step > 0 && ladder.isFinal && !isSlip && !isResultSubject(goal)) {
+    if (step > 0 && ladder.isFinal && !isCauseKnown(ladder) && !isResultSubject(goal)) {
       const authored = await labSession.hint(engine.world, goal, step);
       if (authored && this.#ladders.delete(goal)) return authored;
     }

@@ -1,4 +1,4 @@
-import { explain, firstQuestion, prepare } from '../../explain/explain';
+import { explain, firstQuestion } from '../../explain/explain';
 import { cameToRest, Replay } from '../../explain/work/replay';
 import { readLab } from '../../lab/format/read-lab';
 import { offerStart } from '../../lab/worlds/starts';
@@ -11,7 +11,7 @@ import { rememberOwnStart } from '../steps/own-starts';
 import type { ExplainOrder } from './order';
 import type { ExplainReport } from './report';
 
-/** A student asks again a few commands later. Their earlier lines and the solution have been played by then. */
+/** A student asks again a few commands later. Their earlier lines have been played by then. */
 let latest: { readonly key: string; readonly reader: SessionReader; readonly replay: Replay } | undefined;
 
 async function replayOf({ lab: id, files, moment, begun, seed }: ExplainOrder, stage: Stage): Promise<Replay> {
@@ -41,7 +41,7 @@ export async function runOrder(
   const { search } = order;
   try {
     const work = await replayOf(order, stage);
-    if (!search) return await prepare(work);
+    if (!search) return;
 
     const { lab } = work;
     const { present } = search;

@@ -9,7 +9,7 @@ import { rawWrites } from '../../lab/effects/lasting/disks';
 import { isRoutine } from '../../lab/effects/lasting/harmless';
 import { isReloaded } from '../../lab/effects/wording/lifetime';
 import type { World } from '../../world/world';
-import { isClusterWide } from '../edits/likeness';
+import { isClusterWide } from '../words/likeness';
 import { isWait } from '../work/line';
 import type { PlayedLine, Replay } from '../work/replay';
 

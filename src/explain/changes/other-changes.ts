@@ -7,12 +7,12 @@ import { type Change, isStored } from '../../lab/effects/lasting/change';
 import type { Lab } from '../../lab/format/model';
 import { aftermath } from '../../lab/prover/play';
 import type { World } from '../../world/world';
-import { isSamePlace, Likeness } from '../edits/likeness';
-import { align } from '../model/alignment';
+import { isSamePlace, Likeness } from '../words/likeness';
 import { guideSteps } from '../work/guide-steps';
 import type { Line } from '../work/line';
 import { type PlayedLine, Replay } from '../work/replay';
 import { workOfScript } from '../work/script-work';
+import { align } from './alignment';
 import { isActive, type TracedChange, tracedChanges, writesOf } from './origins';
 
 /** UUIDs, MAC addresses and keys differ between any two runs. */

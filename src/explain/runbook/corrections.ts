@@ -1,4 +1,4 @@
-import { isSamePlace } from '../edits/likeness';
+import { isSamePlace } from '../words/likeness';
 import { isCommand, type Line } from '../work/line';
 
 /** `name=value`, or a property of NetworkManager with its value. */

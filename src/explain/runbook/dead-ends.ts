@@ -4,7 +4,7 @@
  */
 import { type Effect, effectsBetween, principal } from '../../lab/effects';
 import type { World } from '../../world/world';
-import { verbOf } from '../edits/tokens';
+import { verbOf } from '../words/tokens';
 import { isAnswer, isCommand, isWait, type Line } from '../work/line';
 import type { PlayedLine, Replay } from '../work/replay';
 import type { Place } from './placement';

@@ -1,4 +1,4 @@
-import { isSamePlace, Likeness } from '../edits/likeness';
+import { isSamePlace, Likeness } from '../words/likeness';
 import type { GuideBlock, GuideStep } from '../work/guide-steps';
 import { isWait, type Line } from '../work/line';
 

@@ -41,10 +41,6 @@ export interface Line {
   readonly via?: { readonly machine: string; readonly command: string };
   /** What was typed while it ran, such as a password. */
   readonly keys?: readonly string[];
-  /** Of a repair: the student's line that it takes back. */
-  readonly reverses?: Line;
-  /** Of a repair: the student's line that has failed, or has misplaced a file, and whose job it does. */
-  readonly completes?: Line;
   /** It followed `&&`. */
   readonly needsPrevious?: true;
 }

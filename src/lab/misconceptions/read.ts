@@ -26,10 +26,8 @@ export interface Misconception {
   readonly text: Translated;
   /** Whether a world shows its effect. */
   readonly isIn: (world: World) => boolean;
-  /** A part of the lines that are to blame, if that isn't just the first one with the effect. */
+  /** A part of the lines that its card shows. */
   readonly command?: string;
-  /** Its conditions as they are written, which name what it is about. */
-  readonly conditions: string;
   /** Ids of goals and trials. */
   readonly explains: readonly string[];
   readonly attempts: readonly Variation[];
@@ -76,8 +74,7 @@ function compile(written: z.output<typeof entry>, { goals, exam }: Lab): Omit<Mi
   if (either === undefined) throw missing('en');
 
   const text = { ko: ko ?? either, en: en ?? either };
-  const conditions = descriptions.flatMap(({ when, review }) => [when, review]).join(' ');
-  return { text, isIn: effectOf(descriptions), command, conditions, explains, attempts };
+  return { text, isIn: effectOf(descriptions), command, explains, attempts };
 }
 
 /** Throws LabError. */

@@ -18,8 +18,8 @@ export const description = z.strictObject({
     ko: '문제를 보고해야 하는 구성 검토 규칙입니다.',
   }),
   command: optional(text, {
-    en: 'A part of the lines to show, where the effect comes later or from several lines.',
-    ko: '결과가 나중에 나타나거나 여러 줄에서 비롯되는 경우, 보여 줄 명령의 일부입니다.',
+    en: 'A part of the lines to show. Without it, the card shows none.',
+    ko: '보여 줄 명령의 일부입니다. 없으면 카드에 명령을 표시하지 않습니다.',
   }),
   ko: optional(text, { en: 'The explanation in Korean.', ko: '한국어 설명입니다.' }),
   en: optional(text, { en: 'The explanation in English.', ko: '영어 설명입니다.' }),

@@ -16,7 +16,7 @@ import { originOf, startOf } from '../worlds/start-of';
 /** A path of more hints than this counts as a loop. */
 export const HINTS_MAX = 60;
 
-/** Without hints, the search gives the next step, so the diagnosis needn't lead all the way. */
+/** A lab without hints has cards, so the diagnosis needn't lead all the way. */
 export const promisesHints = ({ hasHints, hints, findsCauses }: Lab): boolean =>
   hasHints && (hints.length > 0 || !findsCauses);
 
@@ -36,29 +36,24 @@ export interface Way {
   readonly stuck: Problem | null;
 }
 
-/** The commands that the search for a cause offers after some steps. Empty if it finds no slip, or no repair. */
-export type FindRepair = (lab: Lab, start: World, steps: readonly ScriptStep[]) => Promise<readonly Command[]>;
+/** Whether the card after some steps shows a slip with its correction. */
+export type FindsSlip = (lab: Lab, start: World, steps: readonly ScriptStep[]) => Promise<boolean>;
 
 /** An attempt with a slip. */
 interface Slip {
   readonly start: World;
   readonly steps: readonly ScriptStep[];
-  readonly findRepair: FindRepair | undefined;
+  readonly findsSlip: FindsSlip | undefined;
 }
 
 /**
- * Like `followHints`, from the end of an attempt with a slip. A student gets the search's repair first, so no hint has to be
- * written for it. The proof asks for it only where the hints are not enough, because they cost less.
+ * Like `followHints`, from the end of an attempt with a slip. A student whose card marks the word can go back and correct it,
+ * so no hint has to be written for that. The proof asks for the card only where the hints are not enough.
  */
 export async function followHintsAfter(slip: Slip, lab: Lab, end: World, ask: 0 | -1): Promise<Way> {
   const way = await followHints(lab, end, ask);
-  const repair = (way.stuck && lab.findsCauses && (await slip.findRepair?.(lab, slip.start, slip.steps))) || [];
-  if (repair.length === 0) return way;
-
-  let world = end;
-  for (const command of repair) world = await afterTyping(lab, world, command);
-  const rest = await followHints(lab, world, ask);
-  return rest.stuck ? way : { typed: repair.length + rest.typed, stuck: null };
+  const isMarked = way.stuck && lab.findsCauses && (await slip.findsSlip?.(lab, slip.start, slip.steps));
+  return isMarked ? { ...way, stuck: null } : way;
 }
 
 /** Types what the last rung of each hint says until every goal is met. `ask`: which of the open goals is asked about. */

@@ -28,7 +28,7 @@ import { deadServices } from './dead-services';
 import { FRAGILE_START, hasDisasters, hasOmissions, startProblems } from './disasters';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
-import { type FindRepair, followHints, followHintsAfter, promisesHints } from './follow-hints';
+import { type FindsSlip, followHints, followHintsAfter, promisesHints } from './follow-hints';
 import { PROOFS } from './messages';
 import { proveRecognized, proveUnrecognized } from './misconceptions';
 import { missesOf } from './misses';
@@ -52,7 +52,7 @@ export interface ProverOptions extends ProofOptions {
   /** Leaves out only whole lines of the solutions, and not each command of a chain. */
   readonly wholeLines?: boolean;
   /** Without it, the hints alone must lead out of typos and near misses. */
-  readonly findRepair?: FindRepair;
+  readonly findsSlip?: FindsSlip;
   /** Awaited after each part of the proof. What it throws ends the proof. */
   readonly progress?: (done: number, of: number) => void | Promise<void>;
 }
@@ -287,7 +287,7 @@ class Prover {
     this.#find('solution', { en: `${file} passes`, ko: `${file}: 통과합니다` }, problems);
   }
 
-  async nearMiss(script: Script, { findRepair }: ProverOptions): Promise<void> {
+  async nearMiss(script: Script, { findsSlip }: ProverOptions): Promise<void> {
     const { file } = script;
     // It must fail for the intended reason, not because of a typo.
     const typos: Problem[] = [];
@@ -296,7 +296,7 @@ class Prover {
       if (await isTypo(result)) typos.push(failure(file, step, result));
     });
     if (this.log.wants('near-miss')) await this.#refused(script, end, typos);
-    const slip = { start: this.start, steps: script.steps, findRepair };
+    const slip = { start: this.start, steps: script.steps, findsSlip };
     await this.hints(end, { ko: `${file} 뒤의 상태`, en: file }, (...way) => followHintsAfter(slip, ...way));
     await this.#trialHints(script, end);
   }

@@ -1,5 +1,5 @@
 import type { ComparisonProgress, ProofProgress, Row, Scenario, Side } from '../../authoring/scenario/model';
-import { findRepair } from '../../explain/script-repair';
+import { findsSlip } from '../../explain/slip/in-script';
 import type { LabFiles } from '../../lab/format/files';
 import { problemsOf } from '../../lab/format/read-lab';
 import { checkLab, reviewLab } from '../../lab/prover/check';
@@ -16,7 +16,7 @@ export const checker = {
     return checkLab(files, {
       allMutants,
       find: findBuiltInLab,
-      findRepair,
+      findsSlip,
       report: (finding) => tell({ finding }),
       progress: (done, of) => tell({ done, of }),
     });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import { firstRung } from '../../../src/explain/ladder';
-import { lookAt } from '../../../src/explain/observation';
+import { lookAt } from '../../../src/explain/seen/look';
 import { RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import type { Check } from '../../../src/lab/format/model';
 import { Sandbox } from '../../../src/simulation/scripts/sandbox';

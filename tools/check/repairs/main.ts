@@ -2,7 +2,7 @@
 import { labCatalogue } from '../../../src/cli/labs';
 import { proveRepairs } from './prove';
 
-const ROUTES = { cards: "its cards' repairs", solution: 'the solution' };
+const ROUTES = { cards: "its cards' hints", solution: 'the solution' };
 
 const ids = process.argv.slice(2);
 if (ids.length === 0) {

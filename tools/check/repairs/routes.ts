@@ -9,8 +9,8 @@ import { variedScript } from '../../../src/lab/prover/requirements/attempt';
 import type { ScriptStep } from '../../../src/simulation/scripts/script';
 import type { World } from '../../../src/world/world';
 
-/** A card repairs one goal or trial, so a student may need several. */
-const CARDS_MAX = 5;
+/** A card's hint is one step, so a student may need several. */
+const CARDS_MAX = 12;
 
 /** The scripts in `wrong/` and the attempts of the misconceptions, each once. */
 export function wrongAttempts(lab: Lab): Script[] {
@@ -29,7 +29,7 @@ export function wrongAttempts(lab: Lab): Script[] {
 export const replayOf = (lab: Lab, start: World, steps: readonly ScriptStep[]): Promise<Replay> =>
   Replay.of(lab, workOfScript(start, steps));
 
-/** The mistake, and then each card's repair for as long as one is offered. Null if the first card has none. */
+/** The mistake, and then each card's hint for as long as one is offered. Null if the first card has none. */
 export async function withCardRepairs(lab: Lab, start: World, mistake: Script): Promise<readonly ScriptStep[] | null> {
   let { steps } = mistake;
 

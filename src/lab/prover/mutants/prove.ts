@@ -1,7 +1,7 @@
 import type { World } from '../../../world/world';
 import type { Lab } from '../../format/model';
 import type { ProofLog } from '../finding';
-import type { FindRepair } from '../follow-hints';
+import type { FindsSlip } from '../follow-hints';
 import { aftermath } from '../play';
 import { candidatesOf, type Played, sampleOf } from './index';
 import type { MutantKind } from './mutant';
@@ -16,8 +16,8 @@ export async function proveMutants(
   {
     allMutants,
     seed = 1,
-    findRepair,
-  }: { readonly allMutants?: boolean; readonly seed?: number; readonly findRepair?: FindRepair },
+    findsSlip,
+  }: { readonly allMutants?: boolean; readonly seed?: number; readonly findsSlip?: FindsSlip },
 ): Promise<void> {
   // The other kinds are chosen or judged by what runs in the end.
   const isTextual = kind === 'spelling' || kind === 'typo';
@@ -29,7 +29,7 @@ export async function proveMutants(
   // A lab that tolerates all, or in which points alone decide, doesn't promise to notice every weakness.
   const isAdvice = kind === 'weakening' && !lab.exam.some(({ weaknesses, noWorse }) => weaknesses ?? noWorse);
   for (const candidate of chosen) {
-    const finding = await tryMutant(kind, lab, candidate, findRepair);
+    const finding = await tryMutant(kind, lab, candidate, findsSlip);
     if (isAdvice) log.advise(finding);
     else log.add(finding);
   }

@@ -10,7 +10,7 @@ import { settle } from '../../grading/settle';
 import { weaknessesLeft } from '../../grading/weaknesses';
 import { worldsDiffer } from '../../grading/world-difference';
 import { type Finding, findingOf } from '../finding';
-import { type FindRepair, followHintsAfter } from '../follow-hints';
+import { type FindsSlip, followHintsAfter } from '../follow-hints';
 import { MUTANTS } from '../messages';
 import { aftermath, failedTrial, play } from '../play';
 import { changedEffect, newWeakness } from './effects';
@@ -40,14 +40,14 @@ export async function tryMutant(
   kind: MutantKind,
   lab: Lab,
   candidate: Candidate,
-  findRepair?: FindRepair,
+  findsSlip?: FindsSlip,
 ): Promise<Finding> {
   const { file, line } = placeOf(candidate);
   const subject = `${file}:${line}, ${candidate.mutant.change}`;
   const title = { ko: `${CLAIMS[kind].ko} (${subject})`, en: `${CLAIMS[kind].en} (${subject})` };
   try {
     const { problems, ...observed } = await placed({ file, line }, () =>
-      kind === 'typo' ? typo(lab, candidate, findRepair) : outcomeOf(kind, lab, candidate),
+      kind === 'typo' ? typo(lab, candidate, findsSlip) : outcomeOf(kind, lab, candidate),
     );
     return findingOf(kind, title, problems, observed);
   } catch (error) {
@@ -126,9 +126,9 @@ async function harm(_lab: Lab, candidate: Candidate, { miss }: Graded): Promise<
     : blamed(candidate, MUTANTS.unnoticed());
 }
 
-async function typo(lab: Lab, candidate: Candidate, findRepair?: FindRepair): Promise<Outcome> {
+async function typo(lab: Lab, candidate: Candidate, findsSlip?: FindsSlip): Promise<Outcome> {
   const { script, states, mutant } = candidate;
-  const slip = { start: states[0] as World, steps: [...script.steps.slice(0, mutant.at), ...mutant.steps], findRepair };
+  const slip = { start: states[0] as World, steps: [...script.steps.slice(0, mutant.at), ...mutant.steps], findsSlip };
   const { typed, stuck } = await followHintsAfter(slip, lab, await endOf(lab, candidate), 0);
   const problems: Problem[] = stuck ? [stuck] : [];
   return { problems, detail: `${typed} typed` };

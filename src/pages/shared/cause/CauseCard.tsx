@@ -1,5 +1,5 @@
 import { type ReactNode, useId } from 'react';
-import type { Card, CardLine } from '../../../explain/card/card';
+import type { Card, CardLine } from '../../../explain/card';
 import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../ui/InlineCode';

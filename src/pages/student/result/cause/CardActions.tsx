@@ -1,7 +1,7 @@
 import type { IMarker } from '@xterm/xterm';
 import { useEffect, useState } from 'react';
 import { ENTRIES } from '../../../../course/contents';
-import type { Card, CardLine } from '../../../../explain/card/card';
+import type { Card, CardLine } from '../../../../explain/card';
 import { useMessages, useTranslate } from '../../../messages';
 import { Sentence } from '../../../shared/cause/CauseCard';
 import { CommandLine } from '../../../shared/markdown/CommandLine';
@@ -15,7 +15,7 @@ interface Props {
   readonly card: Card;
   /** What was seen, unless the card shows it. */
   readonly seen?: Card['seen'];
-  /** Absent where repairs are withheld. */
+  /** Absent if there is no hint, or it is withheld. */
   readonly toggleRepair?: () => void;
   readonly showsRepair: boolean;
   /** The card has the button that goes back to before a line. */
@@ -68,7 +68,8 @@ export function CardActions({ card, seen, toggleRepair, showsRepair, canGoBack }
       )}
       {showsRepair && repair && (
         <div data-repair>
-          {canGoBack && repair.commands.length === 0 ? <p>{t.onlyBack}</p> : <Sentence text={repair.text} />}
+          {repair.nudge?.en !== repair.text.en && <Sentence text={repair.nudge} />}
+          {canGoBack && repair.undoBefore ? <p>{t.onlyBack}</p> : <Sentence text={repair.text} />}
           {[...repair.commands.entries()].map(([at, command]) => (
             <CommandLine key={at} {...command} />
           ))}

@@ -20,13 +20,13 @@ interface Props {
   /** Otherwise the search waits for a button. */
   readonly startsAtOnce?: boolean;
   readonly countsAsHint?: boolean;
-  /** The failed trial that the cards are about, if it can be watched. */
+  /** The failed trial that the card is about, if it can be watched. */
   readonly trial?: string;
   /** Shown while there is no card. */
   readonly children?: ReactNode;
 }
 
-/** The search for the causes of one failure, and a card for each. */
+/** The card of one failure, and the wait for it. */
 export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial, children }: Props) {
   const t = useMessages(causeMessages);
   const translate = useTranslate();
@@ -44,15 +44,11 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial
   }, [startsAtOnce, ask]);
 
   const [, cause, repair] = lab.hints.filter(({ goal }) => goal === subject);
-  const cards = repair?.cards ?? cause?.cards ?? [];
+  const [card] = repair?.cards ?? cause?.cards ?? [];
   const pending = [cause, repair].find((hint) => hint?.progress);
-  const hasCards = cards.length > 0;
-  // A hint without lines says instead why the search has found nothing.
-  const isTextOnCards = hasCards && cause?.lines !== undefined;
   const hasRepair = cause?.steps === HINT_STEPS;
-  const state = cards.some(({ kind }) => kind !== 'unknown') ? 'found' : cause && (pending ? 'searching' : 'none');
+  const state = card ? 'found' : cause && (pending ? 'searching' : 'none');
 
-  // The repairs were tried together and in their order, so they unfold together.
   const showsRepair = wantsRepair && repair?.cards !== undefined;
   const toggleRepair = () => {
     setWantsRepair(!showsRepair);
@@ -70,27 +66,23 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial
 
   return (
     <div ref={box} className="causes" tabIndex={-1} aria-live="polite" data-test-cause={state}>
-      {!hasCards && children}
-      {!hasCards && pending && <GoBackWhileSearching />}
-      {hasCards && (
+      {!card && children}
+      {!card && pending && <GoBackWhileSearching />}
+      {card && (
         <div ref={reveal}>
-          {[...cards.entries()].map(([at, card]) => (
-            <StudentCard
-              key={at}
-              card={card}
-              isFirst={at === 0}
-              trial={at === 0 ? trial : undefined}
-              showsRepair={showsRepair}
-              toggleRepair={hasRepair ? toggleRepair : undefined}
-            />
-          ))}
+          <StudentCard
+            card={card}
+            trial={trial}
+            showsRepair={showsRepair}
+            toggleRepair={hasRepair ? toggleRepair : undefined}
+          />
           {isChallenge && hasRepair && !repair && <p className="goal-reason">{t.endsChallenge}</p>}
           {lab.isOver && showsRepair && <p className="goal-reason">{t.afterGrading}</p>}
           {!cause?.isStale && <MachineMarks machines={cause?.machines ?? []} />}
         </div>
       )}
       {pending && <SearchProgress hint={pending} />}
-      {cause && state === 'none' && !isTextOnCards && <p className="goal-reason">{translate(cause.text)}</p>}
+      {cause && state === 'none' && <p className="goal-reason">{translate(cause.text)}</p>}
       {isUnavailable && <p className="goal-reason">{t.unavailable}</p>}
       {!cause && !isUnavailable && (
         <div className="result-links">

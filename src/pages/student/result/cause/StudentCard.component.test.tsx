@@ -2,7 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { Command } from '../../../../analysis/diagnosis/cause';
-import type { Card } from '../../../../explain/card/card';
+import type { Card } from '../../../../explain/card';
 import { engine } from '../../../shared/state/engine';
 import { useSession } from '../../../shared/state/session';
 import { useSettings } from '../../../shared/state/settings';
@@ -29,12 +29,9 @@ const TAKEN_BACK = { commands: 4, answers: 0, hasOtherActions: false };
 
 const ask = vi.fn();
 
-async function show(
-  card: Card,
-  { loss = null as Command | null, isFirst = true, trial = '', showsRepair = false } = {},
-) {
+async function show(card: Card, { loss = null as Command | null, trial = '', showsRepair = false } = {}) {
   ask.mockImplementation(async (request) => (request === 'line.find' ? TAKEN_BACK : loss));
-  render(<StudentCard card={card} isFirst={isFirst} trial={trial || undefined} showsRepair={showsRepair} />);
+  render(<StudentCard card={card} trial={trial || undefined} showsRepair={showsRepair} />);
   await userEvent.tab();
 }
 
@@ -87,13 +84,14 @@ test('going back leaves the result, and tells the way to the later work', async 
   expect(useSession.getState().notice?.()).toContain('Undo returns to your later work');
 });
 
-test.each([
-  ['lost data', DISCARD, /Press “Go back to before this line”/],
-  ['another mistake', null, /No repair was found/],
-])('without a repair for %s, the card says what is left to do', async (_, loss, advice) => {
-  await show({ ...CARD, repair: { text: both('No repair was found.'), commands: [] } }, { loss, showsRepair: true });
+test('the hint unfolds with its nudge, its diagnosis and its command', async () => {
+  const commands = [{ machine: 'node2', text: 'drbdadm connect r0' }];
+  const repair = { nudge: both('Look at the connection.'), text: both('node2 stands alone.'), commands };
+  await show({ ...UNKNOWN, repair }, { showsRepair: true });
 
-  expect(screen.getByRole('article')).toHaveTextContent(advice);
+  expect(screen.getByRole('article')).toHaveTextContent(
+    /Look at the connection.node2 stands alone.*drbdadm connect r0/,
+  );
 });
 
 test('a card that says to undo has the button, and tells what it takes back', async () => {
@@ -101,6 +99,7 @@ test('a card that says to undo has the button, and tells what it takes back', as
   const repair = { text: both('Undo to before it.'), commands: [], undoBefore };
   await show({ ...CARD, repair }, { showsRepair: true });
   expect(await screen.findByText('This also takes back 4 other commands. Undo brings your work back.')).toBeVisible();
+  expect(screen.getByRole('article')).toHaveTextContent(/press “Go back to before this line”/);
 
   await userEvent.click(screen.getByRole('button', { name: 'Go back to before this line' }));
   expect(ask).toHaveBeenCalledWith('line.undo', { line: undoBefore });
@@ -124,15 +123,9 @@ test('going back over a paste names its first line', async () => {
   expect(useSession.getState().notice?.()).toContain('undone together, so you are back before “drbdadm disconnect r0”');
 });
 
-test('the first card quotes the line that lost data if it has none of its own', async () => {
+test('a card quotes the line that lost data if it has none of its own', async () => {
   await show(UNKNOWN, { loss: DISCARD });
 
   expect(screen.getByRole('article')).toHaveTextContent(/This line lost data:node1# drbdadm connect/);
   expect(button('Go back to before this line')).toBeVisible();
-});
-
-test("a later card doesn't repeat a loss that its own line didn't cause", async () => {
-  await show(CARD, { loss: { machine: 'node2', text: 'rm orders/1002' }, isFirst: false });
-
-  expect(button('Go back to before this line')).toBeNull();
 });

@@ -1,18 +1,17 @@
-import type { Card } from '../../../../explain/card/card';
+import type { Card } from '../../../../explain/card';
 import { useMessages } from '../../../messages';
 import { CauseCard } from '../../../shared/cause/CauseCard';
 import { act } from '../../../shared/state/actions';
 import { CardActions } from './CardActions';
 import { GoBack } from './GoBack';
 import { causeMessages } from './messages';
-import { isSameCommand, useWayBack } from './way-back';
+import { useWayBack } from './way-back';
 
 interface Props {
   readonly card: Card;
-  readonly isFirst: boolean;
   /** A failed trial that shows this cause. */
   readonly trial?: string;
-  /** Absent where repairs are withheld. */
+  /** Absent if there is no hint, or it is withheld. */
   readonly toggleRepair?: () => void;
   readonly showsRepair: boolean;
 }
@@ -21,7 +20,7 @@ interface Props {
 const CHECKER_OUTPUT = /The test's command on \S+ printed “/;
 
 /** A card with what its student can do about it. What was seen is folded away if the card can say why it happened. */
-export function StudentCard({ card, isFirst, trial, ...repair }: Props) {
+export function StudentCard({ card, trial, ...repair }: Props) {
   const t = useMessages(causeMessages);
   const isExplained = card.kind !== 'unknown' && (card.rule || card.note);
   const folded = isExplained && !CHECKER_OUTPUT.test(card.seen?.en ?? '') ? card.seen : undefined;
@@ -29,19 +28,17 @@ export function StudentCard({ card, isFirst, trial, ...repair }: Props) {
   const blamed = line?.entered;
   const advised = (repair.showsRepair ? card.repair?.undoBefore : undefined) ?? (line?.losesData && blamed);
 
-  // Only the first card offers a line that it doesn't quote.
   const [way, forget] = useWayBack(blamed, advised);
-  const canGoBack = way !== null && (isFirst || isSameCommand(way.line, blamed));
 
   return (
     <CauseCard card={folded ? { ...card, seen: undefined } : card}>
-      {canGoBack && <GoBack way={way} blamed={blamed} onDone={forget} />}
+      {way && <GoBack way={way} blamed={blamed} onDone={forget} />}
       {trial && (
         <button type="button" className="button" onClick={() => act.watchTrial(trial)}>
           {t.watch}
         </button>
       )}
-      <CardActions card={card} seen={folded} canGoBack={canGoBack} {...repair} />
+      <CardActions card={card} seen={folded} canGoBack={way !== null} {...repair} />
     </CauseCard>
   );
 }

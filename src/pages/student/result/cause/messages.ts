@@ -18,16 +18,16 @@ const en = {
     otherActions: 'What you have done outside the terminal since then, such as a fault, is taken back too.',
   },
   undoRestores: 'Undo brings your work back.',
-  onlyBack: 'No commands were found that repair this. Press “Go back to before this line” above.',
+  onlyBack: 'To take the line back, press “Go back to before this line” above.',
   wentBack: (machine: string, line: string) =>
     `You are back before “${line}” on ${machine}. Undo returns to your later work.`,
   wentFurtherBack: (machine: string, line: string) =>
     `Several lines had to be undone together, so you are back before “${line}” on ${machine}. Undo returns to your later work.`,
   look: 'See it yourself',
-  showRepair: 'Show the repair',
+  showRepair: 'Show the next hint',
   read: (chapter: string) => `Read “${chapter}”`,
   showInTerminal: 'Show my line in the terminal',
-  endsChallenge: 'After you see the repair, this attempt no longer counts as a challenge.',
+  endsChallenge: 'After you see the hint’s command, this attempt no longer counts as a challenge.',
   afterGrading: 'What you type now doesn’t change this result.',
 };
 
@@ -47,16 +47,16 @@ const ko: typeof en = {
     otherActions: '장애 주입처럼 그 뒤에 터미널 밖에서 한 작업도 취소됩니다.',
   },
   undoRestores: '실행 취소를 누르면 다시 복원됩니다.',
-  onlyBack: '지금 상태에서 고치는 명령은 찾지 못했습니다. 위의 “이 명령 전으로 돌아가기”를 누르십시오.',
+  onlyBack: '이 명령을 취소하려면 위의 “이 명령 전으로 돌아가기”를 누르십시오.',
   wentBack: (machine, line) =>
     `${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
   wentFurtherBack: (machine, line) =>
     `여러 명령을 함께 취소해야 하므로 ${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
   look: '직접 확인하기',
-  showRepair: '고치는 방법 보기',
+  showRepair: '다음 힌트 보기',
   read: (chapter) => `“${chapter}” 읽기`,
   showInTerminal: '내 명령을 터미널에서 보기',
-  endsChallenge: '고치는 방법을 보면 이번 시도는 도전으로 인정되지 않습니다.',
+  endsChallenge: '힌트의 명령을 보면 이번 시도는 도전으로 인정되지 않습니다.',
   afterGrading: '지금 입력하는 명령은 이 결과에 반영되지 않습니다.',
 };
 

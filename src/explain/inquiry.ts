@@ -1,0 +1,31 @@
+import type { Check, Trial } from '../lab/format/model';
+import { asHandedIn } from '../lab/grading/after-actions';
+import type { Failure } from '../lab/grading/failure';
+import type { World } from '../world/world';
+import { asGraded } from './other-faults';
+import { type Standing, type Subject, standingOf } from './subject';
+import type { Replay } from './work/replay';
+
+/** A failure that is being explained. */
+export interface Inquiry {
+  readonly work: Replay;
+  readonly subject: Subject;
+  /** The student's world, at rest. */
+  readonly world: World;
+  /** The same as the checks see it, which in some labs is after a restart. */
+  readonly graded: World;
+  readonly standing: Standing;
+  /** The first check that fails. */
+  readonly check: Check | Trial;
+  readonly failure: Failure;
+}
+
+/** Null if the goal is met, or the trial is passed. */
+export async function inquiryInto(work: Replay, subject: Subject, end: World): Promise<Inquiry | null> {
+  const graded = await asGraded(work.lab, subject, end);
+  const standing = await standingOf(subject, graded);
+
+  for (const [check, failure] of standing)
+    if (failure) return { work, subject, world: await asHandedIn(graded), graded, standing, check, failure };
+  return null;
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { adviceFor, correctionBetween } from './correction';
+
+test.each([
+  ['<Location /server-stats>', '<Location /server-status>', '/server-stats', 'Try `/server-status`.'],
+  ['order a then b', 'order b then a', 'a then b', 'Try `b then a`.'],
+  ['level add 1 n a b', 'level add 1 n a', 'b', 'Try it without `b`.'],
+  ['drbdadm primary r', 'drbdadm primary --force r', '', 'Try adding `--force`.'],
+  ['  </Location', '</Location>', '</Location', 'Try `</Location>`.'],
+])('%j is corrected to %j', (wrong, right, word, advice) => {
+  const correction = correctionBetween(wrong, right);
+
+  expect([correction.from, adviceFor(correction, wrong)?.en]).toEqual([word, advice]);
+});
+
+test.each([
+  'echo lemon | passwd --stdin ann',
+  'pcs host auth a -u hacluster -p lemon',
+  'pcs stonith update f password=lemon',
+  'mysql -u ann -plemon',
+])('the right password for %j is withheld', (command) => {
+  expect(adviceFor(correctionBetween(command, command.replace('lemon', 'orange')), command)).toBeUndefined();
+});
