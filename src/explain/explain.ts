@@ -65,8 +65,8 @@ async function blameFor(inquiry: Inquiry, beforeReplay: () => void | Promise<voi
 
 async function explainFailure(inquiry: Inquiry, options: ExplainOptions): Promise<Explanation> {
   const { subject } = inquiry;
-  const observation = await observationOf(inquiry);
-  if ('goal' in subject && subject.goal.question) return { ...explanationOf(inquiry, observation), isQuestion: true };
+  if ('goal' in subject && subject.goal.question)
+    return { ...explanationOf(inquiry, await observationOf(inquiry)), isQuestion: true };
 
   let replays = 0;
   const beforeReplay = () => {
@@ -79,7 +79,7 @@ async function explainFailure(inquiry: Inquiry, options: ExplainOptions): Promis
   const blame = isDisaster ? undefined : await blameFor(inquiry, beforeReplay);
 
   const explanation: Explanation = {
-    ...explanationOf(inquiry, observation, blame),
+    ...explanationOf(inquiry, await observationOf(inquiry, blame !== undefined), blame),
     replays,
     ...(isDisaster && { isDisaster: true }),
   };

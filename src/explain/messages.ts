@@ -47,13 +47,14 @@ export const MESSAGES = {
     ko: '이 목표는 질문이므로 답은 보여 주지 않습니다.',
     en: "This goal is a question, so its answer isn't shown.",
   },
+  comesFirst: { ko: '먼저 할 일이 있습니다.', en: 'Something else comes first.' },
   erases: (name: string): Translated => ({
     ko: `주의: \`${name}\` 명령은 기존 내용을 지웁니다.`,
     en: `Caution: \`${name}\` erases what is there.`,
   }),
   undo: {
-    ko: '이 줄이 바꾼 내용을 고치거나, 실행 취소로 그 줄 전까지 되돌리십시오.',
-    en: 'Correct what this line did, or undo to before it.',
+    ko: '실행 취소로 이 줄 전까지 되돌릴 수 있습니다.',
+    en: 'You can undo to before this line.',
   },
   look: ({ machine, text }: { machine: string; text: string }): Translated => ({
     ko: `${machine}에서 \`${text}\` 명령으로 확인할 수 있습니다.`,

@@ -1,13 +1,14 @@
 /** The third part of a card: the lab's next hint. */
 import type { Command } from '../analysis/diagnosis/cause';
 import { type Advice, adviceFor, tried } from '../lab/grading/advice';
-import { disasterAdvice } from '../lab/grading/hint-for-disaster';
+import { nextHint } from '../lab/grading/hints';
 import { joined } from '../text/translated';
 import type { World } from '../world/world';
 import type { CardRepair } from './card';
-import type { Cause, Explanation } from './explanation';
+import type { Explanation } from './explanation';
 import { type Inquiry, inquiryInto } from './inquiry';
 import { MESSAGES } from './messages';
+import { isAnswer } from './work/line';
 import { cameToRest } from './work/replay';
 
 /** The goals don't know of all that a student keeps on a disk. */
@@ -18,11 +19,13 @@ const ERASES =
 const reopened = (world: World): World =>
   world.lab?.handedIn ? { ...world, lab: { ...world.lab, handedIn: undefined } } : world;
 
-async function adviceOn({ work: { lab }, subject }: Inquiry, world: World): Promise<Advice | null> {
-  if (!lab.hasHints && !lab.findsCauses) return null;
-  if ('goal' in subject) return adviceFor(lab, world, subject.goal.id);
+async function adviceOn({ work: { lab }, subject }: Inquiry, world: World, id: string): Promise<Advice | null> {
+  // A lab without hints still has the fixes of the diagnosis.
+  const isDiagnosed = !lab.hasHints && lab.findsCauses && 'goal' in subject;
+  const advice = await (isDiagnosed ? adviceFor : nextHint)(lab, world, id);
 
-  return subject.trial.disaster ? disasterAdvice(lab, world, subject.trial.id) : null;
+  // The hint of an earlier question would give away its answer.
+  return advice?.command && isAnswer({ command: advice.command.text }) ? null : advice;
 }
 
 async function isRepairedBy(command: Command, { work, subject }: Inquiry, world: World): Promise<boolean> {
@@ -32,31 +35,39 @@ async function isRepairedBy(command: Command, { work, subject }: Inquiry, world:
   return after !== null && (await inquiryInto(work, subject, await cameToRest(work.lab, after))) === null;
 }
 
-function repairOf(advice: Advice | null, cause: Cause | null): CardRepair | undefined {
-  if (advice?.command) {
-    const { nudge, diagnosis, command } = advice;
-    const eraser = ERASES.exec(command.text)?.[0];
-    return { nudge, text: eraser ? joined(diagnosis, MESSAGES.erases(eraser)) : diagnosis, commands: [command] };
-  }
+function repairOf({ nudge, diagnosis, command, instruction, ladder }: Advice, id: string): CardRepair {
+  const eraser = ERASES.exec(command?.text ?? '')?.[0];
+  const isForOther = ladder !== undefined && ladder.goal !== id;
+  const sentences = [
+    isForOther ? MESSAGES.comesFirst : undefined,
+    diagnosis,
+    instruction,
+    eraser === undefined ? undefined : MESSAGES.erases(eraser),
+  ];
 
-  const undoBefore = cause?.undoBefore;
-  if (undoBefore) return { text: MESSAGES.undo, commands: [], undoBefore };
-  if (!advice) return undefined;
-
-  const { nudge, diagnosis, instruction } = advice;
-  return { nudge, text: instruction ? joined(diagnosis, instruction) : diagnosis, commands: [] };
+  return {
+    nudge: isForOther ? undefined : nudge,
+    text: joined(...sentences.filter((each) => each !== undefined)),
+    commands: command ? [command] : [],
+  };
 }
 
 export async function withNextHint(explanation: Explanation, inquiry: Inquiry): Promise<Explanation> {
+  const { subject, cause, cards } = explanation;
   const world = reopened(inquiry.world);
-  const advice = await adviceOn(inquiry, world);
-  const command = advice?.command;
-  const repair = repairOf(advice, explanation.cause);
+  const undoBefore = cause?.undoBefore;
 
+  // No command brings lost data back.
+  const isLost = undoBefore && cards[0]?.lines[0]?.losesData;
+  const advice = isLost ? null : await adviceOn(inquiry, world, subject.id);
+  const change = advice?.onlyLooks ? undefined : advice?.command;
+
+  const hint = advice ? repairOf(advice, subject.id) : undefined;
+  const repair = undoBefore && !change ? { text: MESSAGES.undo, commands: [], undoBefore } : hint;
   return {
     ...explanation,
-    cards: explanation.cards.map((card) => ({ ...card, repair })),
-    repair: command ? [command] : null,
-    isRepaired: command ? await isRepairedBy(command, inquiry, world) : false,
+    cards: cards.map((card) => ({ ...card, repair })),
+    repair: repair?.commands.length ? repair.commands : null,
+    isRepaired: change ? await isRepairedBy(change, inquiry, world) : false,
   };
 }

@@ -18,6 +18,7 @@
         pcmk_delay_base: pcmk_delay_max
 
 - common: no-delay
+  when: resources('stonith').all(d, 'password' in d.parameters && d.parameters.password == 'centos')
   explains: [fencing]
   attempts:
     - replace:

@@ -18,6 +18,7 @@
     ['node1', 'node2', 'node3'].exists_one(n,
     file(n, '/var/lib/tomcat/webapps/ROOT.war') + files(n, '/var/lib/tomcat/webapps/ROOT') != '')
     && !resources('Filesystem').exists(r, r.parameters.directory.contains('tomcat'))
+    && ['node1', 'node2', 'node3'].all(n, file(n, '/var/lib/tomcat/ROOT.war') == '')
   ko: >-
     클러스터가 Tomcat을 옮기므로 애플리케이션은 한 노드에만 배포하면 된다고 생각하기 쉽습니다.
     그러나 클러스터는 Tomcat을 중지하고 시작할 뿐 파일을 복사하지 않으며, 각 노드는 자기 `webapps`를 읽습니다.

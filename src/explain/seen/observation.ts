@@ -38,7 +38,10 @@ const withoutMethod = ({ ko, en }: Translated): Translated => ({
   en: en.replace(/\b(in) a copy( of the cluster|(?! of))/gi, '$1 a test'),
 });
 
-export async function observationOf({ subject, check, failure, standing, graded }: Inquiry): Promise<Observation> {
+/** Beside a known cause, the diagnosis would repeat it, or tell of its consequences. */
+export async function observationOf(inquiry: Inquiry, hasCause = false): Promise<Observation> {
+  const { subject, check, failure, standing, graded } = inquiry;
+
   // A question's own text replies to a wrong answer.
   const isUnanswered = 'goal' in subject && subject.goal.question && !entryOf(graded.lab?.answers, subject.goal.id);
   const seen = isUnanswered ? MESSAGES.unanswered : seenOf(failure, standing, graded);
@@ -47,7 +50,7 @@ export async function observationOf({ subject, check, failure, standing, graded 
   const finding = 'weaknesses' in check && check.weaknesses ? sentencesOf(seen)[0] : seen;
   const title = 'goal' in subject ? subject.goal.text : subject.trial.title;
 
-  const [diagnosis] = failure.rule ? [] : await diagnosisOf(failure, graded);
+  const [diagnosis] = hasCause ? [] : await diagnosisOf(failure, graded);
   const detail = diagnosis?.text ?? (await placementSeen(check, graded));
   const heading = headingOf(seen.en ? withoutMethod(finding) : title, detail);
   const isAfterActions = !diagnosis && 'behaviour' in check && check.after?.check.behaviour;

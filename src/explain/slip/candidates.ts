@@ -91,9 +91,13 @@ function proposalsOf({ work: { lab, start, played } }: Inquiry): Proposal[] {
 
 const correctionOf = ({ from, to }: Difference) => correctionBetween(from, to);
 
+const nameOf = (word: string) => /^[\w.-]+=/.exec(word)?.[0];
+
+/** Another option in the word's place would be another command. The student's may have a purpose of its own. */
 function isOneWord({ difference }: Proposal): boolean {
   const { from, to } = correctionOf(difference);
-  return from !== to && !/\s/.test(from + to);
+  const isOtherOption = difference.kind === 'value' && nameOf(from) !== nameOf(to);
+  return from !== to && !/\s/.test(from + to) && !isOtherOption;
 }
 
 function scoreOf({ own, difference }: Proposal, finding: string): number {

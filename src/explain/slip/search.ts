@@ -8,6 +8,7 @@ import { MESSAGES } from '../messages';
 import { asGraded } from '../other-faults';
 import { ruleOfError, ruleOfFacts } from '../rules';
 import { failureIn, isCostly, keepsChecks } from '../subject';
+import { isSamePlace } from '../words/likeness';
 import { hasValue, verbOf } from '../words/tokens';
 import { experiment } from '../work/experiment';
 import type { PlayedLine, Replay } from '../work/replay';
@@ -18,6 +19,8 @@ import { errorOf } from './quotation';
 export const REPLAYS_MAX = 6;
 /** A trial, or a check that plays a fault, costs more than a replay. */
 const COSTLY_CHECKS_MAX = 2;
+/** A shorter word is found in any line. */
+const TELLING_LENGTH = 3;
 
 /** Null once the corrected line fails, or a line that had worked: the correction would only displace a later try. */
 function replayWith({ replaced }: Candidate, work: Replay): Promise<Replay | null> {
@@ -31,20 +34,25 @@ function replayWith({ replaced }: Candidate, work: Replay): Promise<Replay | nul
   return work.with(lines, rejects);
 }
 
-/** The facts that the slip has made different, with the values that they still have. Undefined if it was corrected since. */
-function lastingEffects({ own, correction }: Candidate, { work, world }: Inquiry, replay: Replay, end: World) {
-  const at = work.played.indexOf(own);
-  const made = principal(effectsBetween(replay.before(at + 1), own.after)).filter(({ isAutomatic }) => !isAutomatic);
-  const isMade = ({ subject, key }: Effect) => made.some((each) => each.subject === subject && each.key === key);
-  if (made.length > 0) {
-    const left = effectsBetween(end, world).filter(isMade);
-    return left.length > 0 ? left : undefined;
-  }
+/** A later line of the same program may have saved the right word, and not applied it yet. */
+function isRetyped({ own, correction: { to } }: Candidate, { played }: Replay): boolean {
+  const programOf = ({ line }: PlayedLine) => verbOf(line.command).split(' ')[0];
+  const isRetry = (later: PlayedLine) =>
+    later.status === 0 && isSamePlace(later.line, own.line) && programOf(later) === programOf(own);
 
-  // No fact reads what this line does, so only the later lines can tell.
-  const isRetyped = ({ line, status }: PlayedLine) =>
-    status === 0 && line.machine === own.line.machine && hasValue(line.command, correction.to);
-  return correction.to !== '' && work.played.slice(at + 1).some(isRetyped) ? undefined : [];
+  const later = played.slice(played.indexOf(own) + 1).filter(isRetry);
+  return to.length >= TELLING_LENGTH && later.some(({ line }) => hasValue(line.command, to));
+}
+
+/** The facts that the slip has made different, with the values that they still have. Undefined if none is left. */
+function lastingEffects({ own }: Candidate, { work, world }: Inquiry, replay: Replay, end: World) {
+  const corrected = replay.before(work.played.indexOf(own) + 1);
+  const made = principal(effectsBetween(corrected, own.after)).filter(({ isAutomatic }) => !isAutomatic);
+  const isMade = ({ subject, key }: Effect) => made.some((each) => each.subject === subject && each.key === key);
+
+  const left = effectsBetween(end, world).filter(isMade);
+  // No fact reads what some lines do.
+  return left.length > 0 || made.length === 0 ? left : undefined;
 }
 
 function blameOf({ own, correction, replaced }: Candidate, effects: readonly Effect[]): Blame {
@@ -87,7 +95,7 @@ export async function findSlip(
     return isProven ? blameOf(candidate, effects) : undefined;
   };
 
-  for (const candidate of candidates.slice(0, REPLAYS_MAX)) {
+  for (const candidate of candidates.filter((each) => !isRetyped(each, work)).slice(0, REPLAYS_MAX)) {
     if (checksLeft === 0) break;
 
     await beforeReplay();

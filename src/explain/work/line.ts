@@ -55,7 +55,7 @@ export interface Work {
 
 export const isCommand = (line: Line): boolean => !isDirective(line);
 
-export const isAnswer = ({ command }: Line): boolean => command.startsWith('lab answer ');
+export const isAnswer = ({ command }: Pick<Line, 'command'>): boolean => command.startsWith('lab answer ');
 
 export const isWait = ({ machine, command }: Line): boolean =>
   machine === 'wait' || /^(sleep [\d.]+[sm]?|crm_resource --wait|drbdadm wait-sync \S+)$/.test(command);
