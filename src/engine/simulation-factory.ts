@@ -11,6 +11,7 @@ import type { World } from '../world/world';
 import { refundWaits } from './clock/free-waits';
 import { resumeCustomers } from './orders/customers';
 import type { SimulationFactory, SimulationPort, TerminalEvents, TerminalPort } from './ports';
+import { withUnpackedStart } from './steps/packed-start';
 import { guardWatchers } from './terminals/watcher-guard';
 
 class EngineSimulation extends Simulation implements SimulationPort {
@@ -82,5 +83,5 @@ export const simulationFactory = (fetchWorld: (name: string) => Promise<World | 
       if (power === 'running') await copy.command(name, 'true', { limit: TRIAL_MS });
     }
   },
-  parse: parseWorld,
+  parse: (text, update = (stored) => stored) => parseWorld(text, (stored) => update(withUnpackedStart(stored))),
 });

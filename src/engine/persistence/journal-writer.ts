@@ -1,6 +1,7 @@
 import { recover } from '../../kernel/expected-errors';
 import type { Moment } from '../replay/input-log';
 import { type JournalEntry, journalBetween } from '../replay/journal';
+import { withPackedStart } from '../steps/packed-start';
 import { type Delta, deltaBetween } from './delta';
 import { serializeWorld } from './world-size';
 import { journalKey, type LabState, type StoredData, type WorldStore } from './world-store';
@@ -103,7 +104,7 @@ export class JournalWriter {
   async checkpoint(work: Work, others: Partial<StoredData>, durability?: 'strict'): Promise<void> {
     const { world, moment, undo, redo, exam, learner, cluster } = work;
     const checkpoint = crypto.getRandomValues(new Uint32Array(2)).join('-');
-    const current = serializeWorld(world);
+    const current = serializeWorld(withPackedStart(world));
     const values: Partial<StoredData> = {
       ...others,
       current,

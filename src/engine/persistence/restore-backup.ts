@@ -7,6 +7,7 @@ import { attemptOf } from '../labs/attempt';
 import type { PracticeReason, RestoredWork } from '../protocol';
 import { isUntouched, type Moment, type Start } from '../replay/input-log';
 import { labIdOf } from '../replay/lab-stage';
+import { withUnpackedStart } from '../steps/packed-start';
 import { CHECKPOINTS_MAX, type Checkpoint } from '../timeline/checkpoints';
 import { type Backup, readBackup } from './backup';
 import { unpackSteps } from './packed-steps';
@@ -102,7 +103,7 @@ export function stepsIn(
   if (undo.length + redo.length === 0) return NO_STEPS;
 
   // They differ from the world as it was written, before any migration.
-  const { backup: _backup, release: _release, ...world } = JSON.parse(text);
+  const { backup: _backup, release: _release, ...world } = withUnpackedStart(JSON.parse(text));
   const unpacked = (steps: typeof undo) => unpackSteps(steps, { world, moment }, (start) => adopted(start, source));
   try {
     return { undo: unpacked(undo), redo: unpacked(redo) };

@@ -12,6 +12,7 @@ import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { labIdOf } from '../replay/lab-stage';
 import { stageOf } from '../replay/stage-of';
+import { withPackedStart } from '../steps/packed-start';
 import { isSlides } from '../steps/whereabouts';
 import { collectClusters } from './clusters';
 import { markWithTest } from './completion';
@@ -84,7 +85,8 @@ export async function collectWork(
       }
       const world = await labs.embedLab(state.world);
       const backup = backupOf({ ...state, world }, isGraded);
-      backups.push({ lab, text: serializeWorld(withBackup(world, { ...backup, attempt: marks.get(lab)?.attempt })) });
+      const stored = withBackup(withPackedStart(world), { ...backup, attempt: marks.get(lab)?.attempt });
+      backups.push({ lab, text: serializeWorld(stored) });
     } catch (error) {
       if (!(error instanceof WorldTooLargeError || error instanceof LabError)) throw error;
       omitted.push({ lab, why: error instanceof LabError ? 'unreadable' : 'too-large' });

@@ -163,6 +163,29 @@ test('a backup brings back a part in which nothing has been typed yet, on the st
   expect(page.engine.persistence.progress.marks['day--notes']?.done).toBe(true);
 });
 
+test('a part’s start is stored as its difference, and comes back whole from the browser and from a work file', async () => {
+  const first = await open();
+  await reachLastExercise(first);
+  await first.type(0, 'echo more >> own');
+  await first.type(0, 'rm plan');
+  await first.ask('save', null);
+  const { bytes } = (await first.ask('portfolio', ['collect', { name: '', sender: '' }, {}, true])) as {
+    bytes: Uint8Array;
+  };
+  await first.engine.close();
+  const begun = JSON.stringify(first.engine.world.lab?.begun);
+  expect((await first.store.read('current'))?.length).toBeLessThan(1.1 * begun.length);
+
+  const restored = await open();
+  await restored.enter('portfolio', ['merge', bytes, 'file']);
+  for (const page of [await open(first.store), restored]) {
+    expect(JSON.stringify(page.engine.world.lab?.begun)).toBe(begun);
+    await page.enter('undo', null);
+    expect(page.file('node1', '/root/plan')).toBe('');
+    expect(JSON.stringify(page.engine.world.lab?.begun)).toBe(begun);
+  }
+});
+
 test("starting a step over returns to the student's machines, and catching up keeps them as a cluster", async () => {
   const page = await open();
   await reachLastExercise(page);
