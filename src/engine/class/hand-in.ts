@@ -12,7 +12,8 @@ import type { ReplayObserver } from '../replay/player';
 import type { Stage } from '../replay/stage';
 import { onStart, ownStartOf } from '../revisions/own-start';
 import { refuseSittingCopy } from '../sittings/access';
-import { isSlides } from '../steps/whereabouts';
+import { noteHandedIn } from '../steps/handed-in';
+import { isSlides, partNamed } from '../steps/whereabouts';
 import { codeOf } from './code';
 import { orRefused, type Refusal } from './refusal';
 import { watchdog } from './reproduce-run';
@@ -86,12 +87,14 @@ const handed = ({ result, score, exam }: Candidate, refused: Refusal | null): Ha
 /** The one with the better grade comes first. */
 async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?: string): Promise<Candidate[]> {
   await engine.goalsLatched();
-  const { world, closed, run, log } = await engine.act(() => ({
+  const { world, closed, moment, log } = await engine.act(() => ({
     log: engine.timeline.log,
     world: engine.world,
     closed: engine.simulation.closed(),
-    run: runOf(engine.timeline.log.moment),
+    moment: engine.timeline.log.moment,
   }));
+  const run = runOf(moment);
+  if (partNamed(stage.labs.labs, engine.lab)) noteHandedIn({ running: world, closed, moment });
   const { withheld, endsAt } = engine.examClock;
   if (withheld && world.lab?.handedIn) throw new Error(WITHHELD[withheld][engine.language]);
   const candidates: Candidate[] = [];
@@ -130,6 +133,12 @@ async function rehearse(whole: Candidate, stage: Stage, limit: ReplayObserver): 
   const short = shortened(whole);
   const attempt = (candidate: Candidate) =>
     orRefused(() => verify(candidate.result, files, stage, { watchdog: limit }));
+  // The next part has the complete log as its earlier work, and a grader should recognise it.
+  if (partNamed(stage.labs.labs, whole.result.lab)) {
+    const outcome = await attempt(whole);
+    return handed(whole, 'refused' in outcome ? outcome.refused : null);
+  }
+
   const first = await attempt(short);
   const isVerified = !('refused' in first);
   if (isVerified && first.isExact) return handed(short, null);

@@ -18,9 +18,9 @@ import { refuseSittingCopy } from '../sittings/access';
 import { codeOf, readAs } from './code';
 import { RefusalError } from './refusal';
 import { reproduceRun, watchdog } from './reproduce-run';
-import { printOf } from './result';
 import { formatSchema, hasItsFormat, momentOf, outcomeSchema, type Run, releaseSchema, runOf, runSchema } from './run';
 import { type Step, Transcript } from './transcript';
+import { worldPrintOf } from './world-print';
 
 export const lectureSchema = z
   .object({
@@ -76,7 +76,7 @@ async function lectureOf(run: Run, world: World, stage: Stage): Promise<StoredLe
     release: RELEASE,
     files: lab !== null && lab !== labIdOf(lab) ? await stage.labs.files?.(lab) : undefined,
     outcome: verdicts && recordOutcome(verdicts),
-    worldPrint: printOf(world),
+    worldPrint: worldPrintOf(world),
     run,
   };
 }
@@ -89,7 +89,7 @@ function inStudentEdition(lecture: StoredLecture, world: World): StoredLecture {
   const edition = studentEdition(files);
   const [from, to] = [JSON.stringify(run.start.lab), JSON.stringify(labKey(edition))];
   const moved = <Data>(data: Data): Data => JSON.parse(JSON.stringify(data).replaceAll(from, to));
-  return { ...lecture, files: edition, run: moved(run), worldPrint: printOf(moved(world)) };
+  return { ...lecture, files: edition, run: moved(run), worldPrint: worldPrintOf(moved(world)) };
 }
 
 /** Replays a lecturer's run, leaving the student's own world alone. Throws RefusalError. */

@@ -5,8 +5,8 @@ import { ReplayError, type ReplayObserver } from '../replay/player';
 import { type ReproduceOptions, type Reproduction, reproduce } from '../replay/reproduce';
 import { auditPatches } from './audit';
 import { RefusalError } from './refusal';
-import { printOf } from './result';
 import { momentOf, type Run } from './run';
+import { worldPrintOf } from './world-print';
 
 /** Reproduces the run of a result or a lecture. Throws RefusalError. */
 export async function reproduceRun<Observer extends ReplayObserver>(
@@ -16,7 +16,7 @@ export async function reproduceRun<Observer extends ReplayObserver>(
 ): Promise<Reproduction<Observer>> {
   auditPatches(run);
   // A sitting records no world.
-  const isRecordedWorld = (world: World) => worldPrint !== '' && printOf(world) === worldPrint;
+  const isRecordedWorld = (world: World) => worldPrint !== '' && worldPrintOf(world) === worldPrint;
   try {
     return await reproduce(momentOf(run), { ...options, isRecordedWorld });
   } catch (error) {

@@ -8,6 +8,7 @@ import type { ReplayObserver } from '../replay/player';
 import type { Reproduction } from '../replay/reproduce';
 import type { Stage } from '../replay/stage';
 import { otherReleaseOf } from '../revisions/legacy';
+import { partNamed } from '../steps/whereabouts';
 import { RefusalError } from './refusal';
 import { reproduceRun } from './reproduce-run';
 import type { Result } from './result';
@@ -72,5 +73,7 @@ export async function replayResult(
     settle: true,
     observe: (start) => new Transcript(start),
   });
+  if (made.isExact && partNamed(stage.labs.labs, result.lab))
+    (await import('../steps/carried-start')).keepEnd(stage, run, result, made.closed);
   return { ...made, run, lab: stage.onlyLab };
 }

@@ -4,12 +4,14 @@ import { labPrint } from '../../lab/format/files';
 import { labRevision } from '../../lab/format/revision';
 import type { LabMode } from '../../lab/grading/display';
 import type { World } from '../../world/world';
+import type { KnownVerdicts } from '../persistence/world-store';
 import { labIdOf, stageWithLab } from '../replay/lab-stage';
 import { recordOutcome } from '../replay/outcome';
 import type { Stage } from '../replay/stage';
 import { hasOutdatedLatch, releasedLabOf } from '../revisions/legacy';
-import { NAME_MAX, printOf, type Result, sealed } from './result';
+import { NAME_MAX, type Result, sealed } from './result';
 import { type Run, runIdOf } from './run';
+import { worldPrintOf } from './world-print';
 
 /** An attempt at a lab, which need not be the open one. */
 interface Work {
@@ -21,6 +23,7 @@ interface Work {
   readonly gaveUp?: true;
   readonly sittings?: number;
   readonly endsAt?: number;
+  readonly graded?: KnownVerdicts;
 }
 
 export type Author = Pick<Result, 'name' | 'sender'>;
@@ -34,7 +37,7 @@ const attemptOf = (run: Run) => `${run.start.revision ?? ''} ${runIdOf(run)}`;
  * the first is the one to use.
  */
 export async function resultsOf(
-  { world, closed, run, mode, gaveUp, sittings = 1, endsAt }: Work,
+  { world, closed, run, mode, gaveUp, sittings = 1, endsAt, graded }: Work,
   stage: Stage,
   { name, sender }: Author,
 ) {
@@ -50,7 +53,8 @@ export async function resultsOf(
   }
   const results = [];
   for (const { lab, files } of revisions) {
-    const verdicts = await lab.grade(world);
+    const isKnown = graded?.release === RELEASE && graded.labPrint === labPrint(files);
+    const verdicts = isKnown ? graded.verdicts : await lab.grade(world);
     const result = sealed({
       quorate: 'result',
       format: runFormatOf(run?.start ?? {}),
@@ -68,7 +72,7 @@ export async function resultsOf(
       endsAt,
       sender,
       ...recordOutcome(verdicts),
-      worldPrint: printOf(closed),
+      worldPrint: worldPrintOf(closed),
       run,
     });
     results.push({ result, files, lab, verdicts });

@@ -51,7 +51,7 @@ export function backupOf({ world, moment, undo, redo = [], exam, learner }: LabS
     undo: withSteps ? packSteps(undo, present) : undefined,
     redo: withSteps && redo.length > 0 ? packSteps(redo, present) : undefined,
     exam: exam ? { result: exam, isOutdated: isOutdated(exam, { all: undo }) } : undefined,
-  } satisfies Record<Exclude<keyof LabState, 'world' | 'release' | 'moment'>, unknown>;
+  } satisfies Record<Exclude<keyof LabState, 'world' | 'release' | 'moment' | 'graded'>, unknown>;
   return { run, ...fields };
 }
 

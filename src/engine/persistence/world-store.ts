@@ -1,4 +1,5 @@
 import type { LabFiles } from '../../lab/format/files';
+import type { Verdict } from '../../lab/grading/verdict';
 import type { World } from '../../world/world';
 import type { Cluster } from '../clusters/cluster';
 import type { TaskResult } from '../drills/task-result';
@@ -7,6 +8,13 @@ import type { ExamResult, LabSummary } from '../ports';
 import type { Moment } from '../replay/input-log';
 import type { Checkpoint } from '../timeline/checkpoints';
 import type { Marks } from './marks';
+
+/** The verdicts on a stored world. They hold for this release, and for the lab's files that have this fingerprint. */
+export interface KnownVerdicts {
+  readonly release: string;
+  readonly labPrint: string;
+  readonly verdicts: readonly Verdict[];
+}
 
 /** The user's work in one lab or cluster. */
 export interface LabState {
@@ -22,6 +30,8 @@ export interface LabState {
   readonly moment?: Moment;
   /** The seed of the name whose work this is; absent if no link or LMS has named a learner. */
   readonly learner?: number;
+  /** Of a step that the student has left, and not opened since. */
+  readonly graded?: KnownVerdicts;
 }
 
 /** The input log that leads to the saved world. */

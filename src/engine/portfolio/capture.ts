@@ -10,7 +10,9 @@ import { slotOf } from '../persistence/lab-progress';
 import type { KeptResult } from '../persistence/world-store';
 import type { SimulationFactory } from '../ports';
 import { stageOf } from '../replay/stage-of';
+import { noteHandedIn } from '../steps/handed-in';
 import { type SplitRun, splitRun } from '../steps/split-run';
+import { partNamed } from '../steps/whereabouts';
 import type { Checkpoint } from '../timeline/checkpoints';
 import { isExamUnderWay, isOwn, type LabWork, stateOf, stepsOf } from './lab-work';
 import { bestOf, gradeAttempts, keepResults, signed } from './results';
@@ -62,7 +64,7 @@ export async function captureLab(
 
   const present = stage.labs.labs.some(({ id }) => id === lab) ? await stateOf(engine, lab) : null;
   const isOccupied = present !== null && !isOwn(present, own);
-  const state = isOccupied && own !== undefined ? await progress.find(slotOf(lab, own)) : present;
+  const state: LabWork | null = isOccupied && own !== undefined ? await progress.find(slotOf(lab, own)) : present;
   // A work file may have brought a result without a world.
   if (!state) return { isOccupied, mayBeDrill: lab.includes('@'), results: await bestWith([]) };
 
@@ -75,18 +77,23 @@ export async function captureLab(
 
   const loaded = await stage.lab(state.world);
   const isTestOpen = !state.exam?.passed && Boolean(loaded?.trials?.length);
+  // The test runs only where the required goals are met, which gives a rank of at least 1.
+  const results = best.map((result) => ({
+    ...result,
+    work: workIn(result, state),
+    isUntested: isTestOpen && result.rank >= 1,
+  }));
+  const { running, world: closed, moment } = state;
+  if (running && moment && partNamed(stage.labs.labs, lab)?.kind === 'exercise')
+    noteHandedIn({ running, closed, moment }, results.map(({ rank, work }) => `${rank} ${work}`).join());
+
   const whole = state.moment && runOf(state.moment);
   const [run, earlier] = whole ? splitRun(whole) : [];
   const mark = isOccupied ? undefined : entryOf(progress.marks, lab);
   return {
     isOccupied,
     mayBeDrill: loaded?.display?.(state.world).isDrill ?? loaded?.display?.(state.world).hasTasks,
-    // The test runs only where the required goals are met, which gives a rank of at least 1.
-    results: best.map((result) => ({
-      ...result,
-      work: workIn(result, state),
-      isUntested: isTestOpen && result.rank >= 1,
-    })),
+    results,
     run: run ? { code: await lectureCode(run, state.world, stage), earlier, mark } : undefined,
   };
 }

@@ -19,7 +19,7 @@ import { earlierAttempts, hasWork, isExamUnderWay, type LabWork } from './lab-wo
 /** Between attempts with equal goals, a passed test decides. Running every lab's test again would take minutes. */
 const PASSED_TEST = 1e-6;
 
-interface Attempt extends Pick<LabWork, 'world' | 'running' | 'moment'> {
+interface Attempt extends Pick<LabWork, 'world' | 'running' | 'moment' | 'graded'> {
   readonly isChallenge?: boolean;
   readonly sittings?: number;
   readonly isTested?: boolean;
@@ -78,7 +78,8 @@ async function gradeAttempt(stage: Stage, id: string, attempt: Attempt, author: 
   if (!display || awaitsGrading(display)) return [];
 
   const mode = isChallenge ? 'challenge' : 'guided';
-  const graded = await resultsOf({ world: running, closed: world, run, mode, gaveUp, sittings }, stage, author);
+  const work = { world: running, closed: world, run, mode, gaveUp, sittings, graded: attempt.graded } as const;
+  const graded = await resultsOf(work, stage, author);
   // Reversed, so that the first wins a tie.
   return graded.toReversed().map(({ result, lab, verdicts }) => ({
     rank: rankOf(scoreOf(lab.goals, verdicts)) + (isTested ? PASSED_TEST : 0),

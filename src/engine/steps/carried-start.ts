@@ -4,10 +4,13 @@ import { canFollow, entered, obstaclesToBegin, obstaclesToLeave } from '../../la
 import { loadCodeOf } from '../../lab/worlds/store';
 import type { World } from '../../world/world';
 import { reproduceRun } from '../class/reproduce-run';
+import type { Result } from '../class/result';
+import type { Run } from '../class/run';
 import type { LabPort } from '../ports';
 import type { EarlierWork, Start } from '../replay/input-log';
 import { ReplayError } from '../replay/player';
 import type { Stage } from '../replay/stage';
+import { workUpTo } from './earlier-work';
 import { endsInMemory, keyOf } from './known-ends';
 import { ownStart } from './own-starts';
 import { unpackLegs } from './packed-legs';
@@ -26,6 +29,12 @@ async function endOf(stage: Stage, earlier: readonly EarlierWork[]): Promise<Wor
   ends.set(key, end);
   stage.onPartReplayed?.();
   return end;
+}
+
+/** Call when a result's replay has ended in exactly its recorded world, from which the student may have gone on. */
+export function keepEnd({ ends = endsInMemory }: Stage, run: Run, result: Result, end: World): void {
+  const { worldPrint, verdicts, credits } = result;
+  ends.set(keyOf(workUpTo(run, worldPrint, { verdicts, credits })), end);
 }
 
 async function replayed(stage: Stage, earlier: readonly EarlierWork[]): Promise<World> {

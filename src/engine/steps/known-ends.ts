@@ -12,8 +12,11 @@ export interface KnownEnds {
 }
 
 /** The hash is cryptographic, so that nobody can make up input with the key of another student's work. */
-export const keyOf = (earlier: readonly EarlierWork[]): string =>
-  bytesToHex(sha256(utf8ToBytes(canonical([RELEASE, earlier]))));
+export function keyOf(earlier: readonly EarlierWork[]): string {
+  // A backup adds this mark to a result, but not to its copy in later parts.
+  const unmarked = earlier.map((work) => ({ ...work, start: { ...work.start, restored: undefined } }));
+  return bytesToHex(sha256(utf8ToBytes(canonical([RELEASE, unmarked]))));
+}
 
 /** Each is several megabytes. */
 const ENDS_KEPT = 8;

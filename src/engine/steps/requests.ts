@@ -1,9 +1,12 @@
+import { RELEASE } from '../../kernel/release';
 import { toolSetOf } from '../../kernel/tool-set';
+import { labPrint } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
+import type { Verdict } from '../../lab/grading/verdict';
 import { canFollow, entered, type Obstacle, obstaclesToBegin, obstaclesToLeave } from '../../lab/steps/enter';
 import type { World } from '../../world/world';
-import { printOf } from '../class/result';
 import { type Run, runOf } from '../class/run';
+import { worldPrintOf } from '../class/world-print';
 import { clusterId } from '../clusters/cluster';
 import type { Engine } from '../engine';
 import { replaceWorld } from '../labs/lab-switching';
@@ -11,7 +14,8 @@ import { slotOf } from '../persistence/lab-progress';
 import type { Requests } from '../protocol';
 import { isUntouched, type Origin, type Start } from '../replay/input-log';
 import { type RecordedOutcome, recordOutcome } from '../replay/outcome';
-import { packLegs } from './packed-legs';
+import { workUpTo } from './earlier-work';
+import { type End, endToGoOnFrom, hasOnlyIdled } from './handed-in';
 import { stampOpenPart } from './stamps';
 
 async function labOf(engine: Engine, id: string | null, world: World): Promise<Lab> {
@@ -20,10 +24,26 @@ async function labOf(engine: Engine, id: string | null, world: World): Promise<L
   return lab;
 }
 
-function startAfter({ start: { earlier = [], ...start }, legs }: Run, closed: World, outcome: RecordedOutcome): Start {
-  const { revision, setup, ...common } = start;
-  const work = { start, release: legs[0]?.release, legs: packLegs(legs), worldPrint: printOf(closed), outcome };
-  return { ...common, earlier: [...earlier, work] };
+function startAfter(run: Run, closed: World, outcome: RecordedOutcome): Start {
+  const { revision, setup, ...common } = run.start;
+  return { ...common, earlier: workUpTo(run, worldPrintOf(closed), outcome) };
+}
+
+/**
+ * The clock has run on while the next part was checked, but a later result of this one should end where that one begins. Its
+ * verdicts are kept, or every work file would try the goals of the whole week again.
+ */
+async function leaveAt(
+  { persistence: { progress } }: Engine,
+  lab: Lab,
+  end: End,
+  verdicts: readonly Verdict[],
+): Promise<void> {
+  const state = await progress.find(lab.id);
+  if (!state?.moment || !hasOnlyIdled(end, { closed: state.world, moment: state.moment })) return;
+
+  const graded = { release: RELEASE, labPrint: labPrint(lab.files), verdicts };
+  progress.put(lab.id, { ...state, world: end.closed, moment: end.moment, graded });
 }
 
 /** Opens the part `id` for the present learner, with `world` as its start. */
@@ -49,10 +69,11 @@ async function begin(engine: Engine, id: string, world: World, origin: Origin): 
 /** Goes on to the part `id` with the present machines, unless there are obstacles. Earlier work in it becomes an undo step. */
 export async function goOn(engine: Engine, id: string): Promise<readonly Obstacle[]> {
   await engine.goalsLatched();
-  const { closed, run } = await engine.act(() => ({
-    closed: engine.simulation.closed(),
-    run: runOf(engine.timeline.log.moment),
-  }));
+  const end = await engine.act(() =>
+    endToGoOnFrom({ running: engine.world, closed: engine.simulation.closed(), moment: engine.timeline.log.moment }),
+  );
+  const { running, closed } = end;
+  const run = runOf(end.moment);
 
   const left = await labOf(engine, closed.lab?.id ?? null, closed);
   const lab = await labOf(engine, id, closed);
@@ -63,9 +84,10 @@ export async function goOn(engine: Engine, id: string): Promise<readonly Obstacl
   const obstacles = unfinished.length > 0 ? unfinished : await obstaclesToBegin(lab, world);
   if (obstacles.length > 0) return obstacles;
 
-  const outcome = recordOutcome(await (await engine.labSession.load(left.id)).grade(closed));
-  const origin = run ? { start: { ...startAfter(run, closed, outcome), lab: id } } : { world };
+  const verdicts = await (await engine.labSession.load(left.id)).grade(running);
+  const origin = run ? { start: { ...startAfter(run, closed, recordOutcome(verdicts)), lab: id } } : { world };
   await begin(engine, id, world, origin);
+  await leaveAt(engine, left, end, verdicts);
   return [];
 }
 
