@@ -11,6 +11,7 @@ import { classRoutes } from '../classroom/server/routes';
 import { upgradeClass } from '../classroom/server/schema';
 import { ClassStore } from '../classroom/server/store';
 import type { Language } from '../text/translated';
+import { endFileIn } from './grade/ends-on-disk';
 import { defaultJobs } from './grade/graders';
 import { startGrading } from './grade/server/supervisor';
 import { labCatalogue } from './labs';
@@ -40,7 +41,8 @@ export async function serveClass(path: string, listening: Listening, language: L
     // Looked up each time, because a laptop may join the classroom's network after the start.
     const links = (): string[] =>
       namedUrls(addressesOf(bound).students, listening).map((page) => `${page}#join=${store.invitation}`);
-    const api = getRequestListener(classRoutes(store, links, labs, exams).fetch);
+    const endsFolder = `${path}-steps`;
+    const api = getRequestListener(classRoutes(store, links, labs, exams, (key) => endFileIn(endsFolder, key)).fetch);
     const marker = `<meta name="${CLASS_SERVER_META}" content="yes" />`;
     // Files are compressed on demand: a class needs one encoding, and not the studio.
     const { server, bound } = await listen(listening, (url) => (url.startsWith('/api/') ? api : null), marker);
@@ -61,7 +63,7 @@ export async function serveClass(path: string, listening: Listening, language: L
       process.once(signal, () => server.close().closeAllConnections());
     process.stdout.write(`${lines.join('\n')}\n`);
 
-    const stopGrading = startGrading(store, `${path}-steps`, () => process.stderr.write(`${words.gradingRestarted}\n`));
+    const stopGrading = startGrading(store, endsFolder, () => process.stderr.write(`${words.gradingRestarted}\n`));
     const planning = setInterval(() => {
       exams.drawAhead().catch(({ stack }: Error) => process.stderr.write(`${stack}\n`));
     }, PLANNING_MS);

@@ -91,6 +91,9 @@ export function classClient(page: string, credential: string, send: (request: Re
     invitations: () => call<PersonalInvitation[]>('GET class/invitations'),
     renewLinks: (renewal: Renewal) => call<{ secret: string }>('POST class/links', JSON.stringify(renewal)),
     cluster: (student: string) => call<string>(`GET class/students/${student}/cluster`),
+    /** In a lab with steps, the latest of their worlds that the server has replayed. Otherwise it is empty. */
+    confirmedEnd: (student: string) =>
+      call(`GET class/students/${student}/confirmed`, undefined, (response) => response.blob()),
     lowerHand: (student: string) => call<null>(`DELETE class/students/${student}/hand`),
     remove: (student: string) => call<null>(`DELETE class/students/${student}`),
     examsOverview: () => call<ExamsOverview>('GET class/exams'),

@@ -20,6 +20,7 @@ import { EXAM_LIMITS } from '../sittings/protocol';
 import { Admissions } from './admissions';
 import { noteBrowser } from './browsers';
 import { isSameCode } from './codes';
+import { confirmedEndOf, type EndFiles } from './confirmed-end';
 import { restoreArchived } from './exams/archive';
 import type { BuiltInLabs } from './exams/course-exams';
 import { Exams } from './exams/exams';
@@ -43,6 +44,7 @@ interface Services {
   readonly labs?: BuiltInLabs;
   readonly presence: Presence;
   readonly allowances: Allowances;
+  readonly endFiles: EndFiles;
 }
 
 /** The routes below /api. `links` gives the students' link for each address of this computer. */
@@ -51,11 +53,13 @@ export function classRoutes(
   links: () => readonly string[],
   labs?: BuiltInLabs,
   exams = new Exams(store, labs),
+  endFiles: EndFiles = () => undefined,
 ) {
   const services = {
     store,
     labs,
     exams,
+    endFiles,
     invitations: new Invitations(store),
     admissions: new Admissions(store),
     presence: new Presence(),
@@ -160,7 +164,7 @@ function studentRoutes({ store, exams, invitations, presence, allowances }: Serv
 }
 
 function instructorRoutes(
-  { store, labs, exams, admissions, invitations, presence, allowances }: Services,
+  { store, labs, exams, admissions, invitations, presence, allowances, endFiles }: Services,
   links: () => readonly string[],
 ) {
   const view = (): ClassView => ({
@@ -218,6 +222,10 @@ function instructorRoutes(
       if (sitting) return context.json(await clusterOf(store.sittings, sitting, labs));
 
       return context.json(openRunOf(store.parts, id));
+    })
+    .get('/students/:id/confirmed', (context) => {
+      const file = confirmedEndOf(openRunOf(store.parts, context.req.param('id')), endFiles);
+      return context.body(new Uint8Array(file ?? []));
     })
     .delete('/students/:id/hand', (context) => {
       presence.lowerHand(context.req.param('id'));

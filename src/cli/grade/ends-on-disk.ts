@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } fr
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { replaceFile } from '../../classroom/server/replace-file';
+import { endIn, endText } from '../../engine/steps/end-file';
 import type { KnownEnds } from '../../engine/steps/known-ends';
-import { recover } from '../../kernel/expected-errors';
 
 const EXTENSION = '.json.gz';
 const FOLDER_BYTES_MAX = 500_000_000;
@@ -19,8 +19,7 @@ export function endsOnDisk(folder: string, bytesMax = FOLDER_BYTES_MAX): KnownEn
     get: (key) =>
       unlessDiskFails(() => {
         // Unpacking verifies gzip's checksum, and the key inside shows a file under another's name.
-        const text = gunzipSync(readFileSync(pathOf(key))).toString();
-        const kept = recover(SyntaxError, null, () => JSON.parse(text));
+        const kept = endIn(gunzipSync(readFileSync(pathOf(key))).toString());
         if (kept?.key !== key) return undefined;
 
         const now = new Date();
@@ -31,11 +30,15 @@ export function endsOnDisk(folder: string, bytesMax = FOLDER_BYTES_MAX): KnownEn
     set: (key, end) =>
       unlessDiskFails(() => {
         mkdirSync(folder, { recursive: true, mode: 0o700 });
-        replaceFile(pathOf(key), gzipSync(JSON.stringify({ key, end })));
+        replaceFile(pathOf(key), gzipSync(endText(key, end)));
         trim(folder, bytesMax);
       }),
   };
 }
+
+/** The file of an end as it is, if the folder has it. */
+export const endFileIn = (folder: string, key: string): Uint8Array | undefined =>
+  unlessDiskFails(() => readFileSync(join(folder, key + EXTENSION)));
 
 function trim(folder: string, bytesMax: number): void {
   const files = readdirSync(folder)

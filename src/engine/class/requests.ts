@@ -31,8 +31,9 @@ function answersOf(importedLabs: ImportedLabs, factory: SimulationFactory) {
     earlierScore: (file: string) => earlierScore(stage, file),
     resume: (code: string, isChosen?: boolean) => orRefused(() => resume(engine, stage, code, isChosen)),
     record: () => orRefused(async () => ({ code: await recordLecture(engine, stage) })),
-    follow: (code: string) =>
+    follow: (code: string, confirmedEnd?: Blob) =>
       orRefused(async () => {
+        if (confirmedEnd) await (await import('../steps/end-file')).adoptEnd(confirmedEnd);
         const lecture = await readLecture(code, stage, async (files) => {
           const { problems } = await importedLabs.add({ files });
           if (problems.length > 0) throw new LabError(problems);

@@ -127,7 +127,8 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   // Who arrives by a link begins in the terminal.
   usePanelToFocus.setState({ name: null });
   const lecture = address.get('follow');
-  if (lecture) await (await import('./classroom/following')).follow(lecture, address.get('copy'));
+  if (lecture)
+    await (await import('./classroom/following')).follow(lecture, address.get('copy'), address.get('confirmed'));
   if (address.has('join') || (hasJoinedClass() && !address.has('copy')))
     (await import('./classroom/live/start')).startClass(address.get('join'));
   const run = address.get('run');

@@ -2,6 +2,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { classClient } from '../../../src/classroom/live/client';
 import { Checksum } from '../../../src/classroom/server/checksum';
 import { ClassFile, StorageError } from '../../../src/classroom/server/class-file';
+import type { EndFiles } from '../../../src/classroom/server/confirmed-end';
 import { Exams } from '../../../src/classroom/server/exams/exams';
 import type { DrawPaper } from '../../../src/classroom/server/exams/papers/draw-paper';
 import { PaperPool } from '../../../src/classroom/server/exams/papers/paper-pool';
@@ -34,6 +35,7 @@ export class UnreliableClass {
   };
 
   exams!: Exams;
+  endFiles?: EndFiles;
   /** A model, because setting real machines up takes seconds. */
   drawPaper: DrawPaper = async ({ paper, seed }) => ({ 'en.md': `${paper.files?.['en.md'] ?? paper.code} ${seed}` });
 
@@ -64,7 +66,13 @@ export class UnreliableClass {
     const store: ClassStore = new ClassStore({ ...this.#database, write }, undefined, () => this.now);
     this.store = store;
     this.exams = new Exams(store, undefined, new PaperPool([(order) => this.drawPaper(order)]));
-    this.#routes = classRoutes(store, () => [], undefined, this.exams);
+    this.#routes = classRoutes(
+      store,
+      () => [],
+      undefined,
+      this.exams,
+      (key) => this.endFiles?.(key),
+    );
   }
 
   /** Restarts on a class file as it was before anybody sent work. */

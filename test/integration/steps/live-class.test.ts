@@ -1,13 +1,18 @@
 // What a student in a lab with steps sends to a class server.
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { LIMITS, type Member } from '../../../src/classroom/live/protocol';
+import { endFileIn, endsOnDisk } from '../../../src/cli/grade/ends-on-disk';
 import { readAs } from '../../../src/engine/class/code';
 import { lectureSchema } from '../../../src/engine/class/lecture';
 import type { Run } from '../../../src/engine/class/run';
 import { ImportedLabs } from '../../../src/engine/persistence/imported-labs';
 import { answerPortfolio, type PortfolioRequests } from '../../../src/engine/portfolio/requests';
+import { Player } from '../../../src/engine/replay/player';
+import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
+import { carriedStart } from '../../../src/engine/steps/carried-start';
 import { packLegs, unpackLegs } from '../../../src/engine/steps/packed-legs';
+import { temporaryFile } from '../../cases/quorate';
 import { Browser } from '../classroom/browser';
 import type { Computer } from '../classroom/computer';
 import { UnreliableClass } from '../classroom/unreliable-class';
@@ -86,6 +91,37 @@ test('earlier steps are sent once, and reach the instructor and another computer
   await (await browserOf(home, network, member)).receive();
   await home.enter('lab.open', { lab: 'day--address' });
   expect(home.file('node1', '/root/own')).toBe('mine\nlater\n');
+});
+
+test('the instructor’s copy of a cluster goes on from the world that the server has confirmed', async () => {
+  const network = new UnreliableClass();
+  onTestFinished(() => network.close());
+  const member = network.store.join('Kim');
+  const page = await open();
+  const school = await browserOf(page, network, member);
+  await reachLastExercise(page);
+  await school.flush();
+  await page.type(0, 'echo later >> own');
+  school.sender.noteChange('day--address');
+  await school.flush();
+
+  const folder = `${temporaryFile('class.db', '')}-steps`;
+  network.endFiles = (key) => endFileIn(folder, key);
+  expect((await network.instructor.confirmedEnd(member.id)).size).toBe(0);
+
+  const code = await network.instructor.cluster(member.id);
+  const { start } = readAs(lectureSchema, code).run;
+  const grader = stageOf(page.engine, simulations);
+  const graded = { ...start, lab: 'day--address--slides', earlier: start.earlier?.slice(0, -1) };
+  await carriedStart({ ...grader, ends: endsOnDisk(folder) }, graded);
+  await expect(network.client(member.code).confirmedEnd(member.id)).rejects.toThrow();
+
+  const tab = await open();
+  const played = vi.spyOn(Player.prototype, 'play');
+  const answer = await tab.ask('class', ['follow', code, await network.instructor.confirmedEnd(member.id)]);
+  const replayed = played.mock.contexts.map((player) => (player as Player).simulation.runtime.world.lab?.id);
+  expect(replayed).toEqual(['day--address--slides', 'day--address']);
+  expect(answer).toEqual({ scenes: [expect.objectContaining({ text: 'echo later >> own' })] });
 });
 
 test('2,000 commands that were typed key by key take less than a quarter of what a result may have', () => {

@@ -27,12 +27,27 @@ export const useFollowing = create<Following>()(() => NOBODY);
 // A lecture opens its own lab, so it ends with its panel instead.
 onActivityEnd(() => !isOpen('follow') && useFollowing.setState(NOBODY));
 
+/** Anybody can write a link, but only a page of this site can make such an address. It lasts for a short time. */
+async function confirmedEndAt(url: string | null): Promise<Blob | undefined> {
+  if (!url?.startsWith(`blob:${location.origin}/`)) return undefined;
+
+  return fetch(url)
+    .then((response) => response.blob())
+    .catch(() => undefined);
+}
+
 /** Follows the lecture in a link, a file's text or a code. A student's run is continued from its end at once. */
-export async function follow(text: string, student: string | null = null): Promise<void> {
+export async function follow(
+  text: string,
+  student: string | null = null,
+  confirmed: string | null = null,
+): Promise<void> {
   useFollowing.setState({ ...NOBODY, student, playing: true });
-  const answer = await askClass('follow', codesIn(text)[0] ?? '').catch((error: Error) => ({
-    refused: { reason: 'crash', about: error.message } as const,
-  }));
+  const answer = await askClass('follow', codesIn(text)[0] ?? '', await confirmedEndAt(confirmed)).catch(
+    (error: Error) => ({
+      refused: { reason: 'crash', about: error.message } as const,
+    }),
+  );
   const at = student !== null && 'scenes' in answer ? answer.scenes.length : null;
   if (at !== null) await prepareWorld(() => askClass('takeOver', at)).catch(showError);
   useFollowing.setState({ ...NOBODY, ...answer, student, at: at ?? 0 });
