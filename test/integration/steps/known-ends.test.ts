@@ -104,6 +104,8 @@ test('what was typed after a result goes along, and a work file has the result t
 test('a work file grades a part that was left only if its lab has changed since', async () => {
   const page = await solveNotes();
   await goOn(page, 'day--address--slides');
+  // The first file runs the test that the student has left out.
+  await inWorkFile(page);
   const grade = vi.spyOn(LoadedLab.prototype, 'grade');
   const gradedLabs = () => grade.mock.calls.map(([world]) => world.lab?.id);
   expect((await inWorkFile(page)).verdicts.note).toBe('met');
