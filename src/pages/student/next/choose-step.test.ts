@@ -1,4 +1,4 @@
-import { labs } from 'virtual:labs';
+import { labs, parts } from 'virtual:labs';
 import { describe, expect, test } from 'vitest';
 import { ENTRIES, questionsOf } from '../../../course/contents';
 import { SHOP_LAB } from '../../../course/shop';
@@ -47,6 +47,35 @@ test('a lab with work in it comes first, unlike one that was only opened or has 
   expect(next({}, { open: { id: 'drbd', hasWork: true } })).toBe('lab:drbd');
   expect(next({ marks: { drbd: BEGUN } })).toBe('lab:drbd');
   expect(next({ marks: { drbd: BEGUN }, progress: stored({ skipped: ['lab:drbd'] }) })).toBe('lab:first-cluster');
+});
+
+describe('the whole course', () => {
+  const resumed = (record: Partial<LearnerRecord>, open?: Situation['open']) => {
+    const step = stepOf(record, { labs: [...labs, ...parts], open });
+    return step?.reason === 'ownMachines' && 'lab' in step.target ? step.target.lab.id : undefined;
+  };
+  const at = (step: string) => ({ id: `whole-course--${step}`, hasWork: false });
+  const marks = { 'whole-course--iscsi': { ...DONE, begunAt: 1, usedAt: 1 } };
+
+  test('is resumed in a step that is passed, or has no work yet', () => {
+    expect(resumed({ marks }, at('iscsi'))).toBe('whole-course--iscsi');
+    expect(resumed({ marks }, at('fencing--slides'))).toBe('whole-course--fencing--slides');
+  });
+
+  test('is resumed after a look at another lab, but not after work in one', () => {
+    const progress = stored({ recent: ['lab:whole-course'] });
+    const later = stored({ recent: ['lab:whole-course', 'lab:booth'] });
+
+    expect(resumed({ marks, progress }, { id: 'booth', hasWork: false })).toBe('whole-course--iscsi');
+    expect(resumed({ marks, progress }, { id: 'booth', hasWork: true })).toBeUndefined();
+    expect(resumed({ marks, progress: later })).toBeUndefined();
+  });
+
+  test('is not offered if it was only opened, skipped or finished', () => {
+    expect(resumed({}, at('machines'))).toBeUndefined();
+    expect(resumed({ marks, progress: stored({ skipped: ['lab:whole-course'] }) }, at('iscsi'))).toBeUndefined();
+    expect(resumed({ marks: { 'whole-course--wordpress': DONE } }, at('wordpress'))).toBeUndefined();
+  });
 });
 
 test('a chapter that lacks only a prediction says so', () => {

@@ -7,6 +7,7 @@ import { courseStep, stepTo } from './course-step';
 import { type Learner, learnerOf } from './learner';
 import { mistakeStep, QUESTIONS_KEY, questionsStep, retryKey, secondChanceStep } from './repetition';
 import type { Situation, Step } from './step';
+import { steppedStep } from './stepped-step';
 
 const READING_MINUTES_MAX = 15;
 
@@ -15,8 +16,8 @@ function openStep(learner: Learner, { open, labs }: Situation): Step | undefined
   const { record, path, practice, isBehind } = learner;
   const lab = labs.find(({ id }) => id === open?.id);
   if (!open || !lab || open.isOver || hasEnded(lab.id, record)) return undefined;
-  // The shop stays unfinished for most of the course, and has its own places on the path.
-  if (lab.id === SHOP_LAB) return undefined;
+  // The shop stays unfinished for most of the course, and has its own places on the path. Steps are resumed as a whole.
+  if (lab.id === SHOP_LAB || lab.part) return undefined;
 
   const plain = labItem(lab, record);
   const challenge = challengeItem(lab, record);
@@ -68,7 +69,11 @@ function dueStep(record: LearnerRecord, situation: Situation): Step | undefined 
 
   const step = record.syllabus
     ? classStep(record.syllabus, learner, situation)
-    : (openStep(learner, situation) ?? secondChanceStep(learner) ?? begunStep(learner) ?? courseStep(learner));
+    : (openStep(learner, situation) ??
+      steppedStep(learner, situation) ??
+      secondChanceStep(learner) ??
+      begunStep(learner) ??
+      courseStep(learner));
   if (!step) return mistakeStep(learner, false) ?? questionsStep(learner, now, READING_MINUTES_MAX);
 
   if (step.target.kind !== 'chapter' || step.reason === 'unanswered' || step.reason === 'unpredicted') return step;

@@ -6,8 +6,10 @@ import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { isCarriedOn } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
+import { recordStep } from '../course/progress';
 import { LabMenu } from '../lab/LabMenu';
 import { focusColumn } from '../lab/scrolling';
+import { keyOf } from '../path/items';
 import { CatchUpDialog } from './CatchUpDialog';
 import { CourseProgress } from './CourseProgress';
 import { GoOnDialog } from './GoOnDialog';
@@ -38,6 +40,8 @@ export default function PartPanel({ part, children }: Props) {
     closeRefusal();
     setShown(kind);
   };
+
+  useEffect(() => recordStep(keyOf('lab', part.of)), [part.of]);
 
   // The button that led here has gone with the part before.
   useEffect(() => {
