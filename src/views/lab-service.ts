@@ -91,6 +91,13 @@ function answersOf(observation: Observation, declared: DeclaredService): Answer[
   return answers;
 }
 
+function doEarlierServicesWork({ world, services }: Observation): boolean {
+  const earlier = services.filter(({ service }) =>
+    service.primitives.some(({ id }) => world.lab?.inherited?.includes(id)),
+  );
+  return earlier.length > 0 && earlier.every(({ problem }) => !problem);
+}
+
 export function labServiceOf(observation: Observation, declared: DeclaredService): LabService {
   const { world, services } = observation;
   const answers = answersOf(observation, declared);
@@ -104,7 +111,8 @@ export function labServiceOf(observation: Observation, declared: DeclaredService
   if (stopped.length > 0) lacks.push({ kind: 'stopped', resources: stopped });
 
   const isMissing = selections.some((selected) => selected.length === 0);
-  if (isMissing && clustersOf(world).length > 0) lacks.push({ kind: 'unconfigured' });
+  if (isMissing && clustersOf(world).length > 0)
+    lacks.push({ kind: 'unconfigured', ...(doEarlierServicesWork(observation) && { hasEarlier: true }) });
 
   // A group that has only its address left is no such service.
   const addresses = selections

@@ -20,7 +20,8 @@ export interface DeclaredService {
 
 /** How the lab's service falls short, where the judge misses nothing because it knows only the configuration. */
 export type Lack =
-  | { readonly kind: 'unconfigured' }
+  /** `hasEarlier`: a step has services from the steps before it, and they all work. */
+  | { readonly kind: 'unconfigured'; readonly hasEarlier?: true }
   | { readonly kind: 'stopped'; readonly resources: readonly string[] }
   | {
       readonly kind: 'unanswered' | 'wrong-answer';

@@ -42,7 +42,11 @@ function corosyncWait({ corosync }: Machine, { type, key, time }: PendingEvent):
   return type === 'corosync.synchronized' && awaitsDevice ? { kind: 'qdevice', since } : null;
 }
 
-function machineWait({ history }: World, { name, power, qdevice, iscsi }: Machine, event: PendingEvent): Wait | null {
+function machineWait(
+  { history }: World,
+  { name, power, qdevice, iscsi, nfsd }: Machine,
+  event: PendingEvent,
+): Wait | null {
   if (event.type === 'qdevice.silent' && qdevice?.link.state === 'connected')
     return { kind: 'qnetd', since: qdevice.link.cutSince ?? event.time };
   if (event.type === 'watchdog.expired') {
@@ -51,7 +55,8 @@ function machineWait({ history }: World, { name, power, qdevice, iscsi }: Machin
   }
   const { unit, node, timer, sid } = (event.payload ?? {}) as DelayPayload;
   const kind = entryOf(DELAY_EVENTS, timer ? `${event.type} ${timer}` : event.type);
-  if (!kind) return null;
+  // The grace period's event stays pending after its server has stopped.
+  if (!kind || (kind === 'grace' && !nfsd)) return null;
 
   const session = kind === 'iscsi' ? iscsi?.sessions.find((each) => each.sid === sid) : undefined;
   if (session) return { kind, since: session.since };

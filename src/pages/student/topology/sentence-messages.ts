@@ -62,6 +62,7 @@ const en = {
   wrongAnswer: (endpoint: string) => `Clients get an error or the wrong content at ${endpoint}`,
   serviceFails: 'Clients can’t use the service',
   unconfigured: 'The lab’s service is not configured',
+  unconfiguredStep: 'The earlier services work, and this step’s is not configured yet',
   pings: (node: string, address: string) => `${node} answers a ping at ${address}`,
   online: (nodes: number) => (nodes === 1 ? 'One node is online' : `${nodes} nodes are online`),
   onlineAndStarted: (nodes: number) =>
@@ -125,6 +126,7 @@ const ko: SentenceMessages = {
   wrongAnswer: (endpoint) => `${endpoint}에서 오류나 잘못된 내용으로 응답합니다`,
   serviceFails: '클라이언트가 서비스를 이용할 수 없습니다',
   unconfigured: '실습의 서비스가 구성되어 있지 않습니다',
+  unconfiguredStep: '기존 서비스는 동작하며, 이 단계의 서비스는 아직 구성되지 않았습니다',
   pings: (node, address) => plain`${node} 노드가 ${address} 주소로 보낸 ping에 응답합니다`,
   online: (nodes) => `노드 ${nodes}대가 온라인입니다`,
   onlineAndStarted: (nodes) => `노드 ${nodes}대가 온라인이고 리소스가 모두 시작되었습니다`,

@@ -62,7 +62,7 @@ export function outages(view: PublicView): Statement[] {
 
 /** What the lab's own service lacks, although the judge misses nothing. */
 export function lackOf(lack: Lack): Statement {
-  if (lack.kind === 'unconfigured') return { kind: 'unconfigured', tone: 'plain', subject: [] };
+  if (lack.kind === 'unconfigured') return { ...lack, tone: 'plain', subject: [] };
   if (lack.kind === 'stopped') return { kind: 'service-stopped', tone: 'warn', subject: lack.resources };
 
   const { endpoint, problem, isStarted, isConfigured } = lack;

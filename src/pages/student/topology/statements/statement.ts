@@ -79,7 +79,7 @@ interface HeadlineFacts {
   /** The machine that refused it. */
   'order-refused': None;
   'shop-closed': { failure: OrderFailure };
-  unconfigured: None;
+  unconfigured: { readonly hasEarlier?: true };
   /** The lab's resources. */
   'service-stopped': None;
 

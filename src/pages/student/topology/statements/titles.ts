@@ -71,7 +71,7 @@ const TITLES: { [K in HeadlineKind]: (statement: Statement<K>, words: Words) => 
   'wrong-answer': ({ subject: [endpoint] }, { t }) =>
     endpoint === undefined ? t.serviceFails : t.wrongAnswer(endpoint),
   'order-refused': ({ subject }, { t }) => t.orderRefused(subject),
-  unconfigured: (_, { t }) => t.unconfigured,
+  unconfigured: ({ hasEarlier }, { t }) => (hasEarlier ? t.unconfiguredStep : t.unconfigured),
   'service-stopped': ({ subject }, { health }) => health.issue.stopped([], subject),
 
   'locks-held': ({ subject, holders }, { storage }) => storage.locksHeld(subject, holders),
