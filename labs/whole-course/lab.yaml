@@ -108,6 +108,39 @@ steps:
               each: *nodes
               holds: '!machines.$node.cluster.configured'
               otherwise: {ko: $node에 아직 클러스터 설정이 있습니다., en: $node still has a cluster configuration.}
+      hints:
+        - goal: prepared
+          nudge:
+            ko: pcs는 각 노드의 pcsd를 통해 그 노드를 관리합니다.
+            en: pcs manages each node through its pcsd.
+          diagnosis:
+            ko: 1절의 명령으로 모든 노드에 pcs를 설치하고 pcsd를 시작합니다. 설치되지 않은 서비스는 목록에 없습니다.
+            en: Install pcs and start pcsd on every node, as in section 1. A service that isn't installed is missing from this list.
+          command: {machine: node4, type: systemctl list-unit-files 'pcs*' 'firewalld*' 'sshd*'}
+        - goal: formed
+          nudge:
+            ko: 클러스터는 인증, 구성, 시작의 순서로 만듭니다.
+            en: 'A cluster is made in three steps: authenticate, set up and start.'
+          diagnosis:
+            ko: 2절을 따릅니다. pcs cluster setup은 설정 파일만 만들므로, pcs cluster start --all까지 실행해야 세 서비스가 모두 active가 됩니다.
+            en: Follow section 2. pcs cluster setup only writes the configuration, so all three services are active only after pcs cluster start --all.
+          command: {machine: node4, type: systemctl list-units --all 'pcsd*' 'corosync*' 'pacemaker*'}
+        - goal: changed
+          nudge:
+            ko: 노드를 추가하거나 제거하는 명령은 이미 멤버인 노드에서 실행합니다.
+            en: Nodes are added and removed from a node that is a member already.
+          diagnosis:
+            ko: 3절처럼 node1과 node2로 클러스터를 만들고 node4를 추가합니다. node3은 추가했다가 다시 제거합니다.
+            en: As in section 3, set up a cluster of node1 and node2, and add node4. Add node3 too, and remove it again.
+          command: {machine: node1, type: pcs status nodes || echo No cluster runs on node1.}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제는 클러스터 소프트웨어가 없는 머신에서 시작합니다.
+            en: The exercise begins on machines without cluster software.
+          diagnosis:
+            ko: 4절처럼 네 머신을 모두 nodeN-pcs-setup으로 되돌립니다. 스냅샷이 없으면 노드마다 클러스터를 삭제하고 pcs를 제거합니다.
+            en: Return all four to nodeN-pcs-setup, as in section 4. Without those snapshots, destroy the cluster and remove pcs on each node.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: cluster-lab
       # A snapshot may have them, and the first exercise has given points for them.
@@ -159,6 +192,31 @@ steps:
               otherwise:
                 ko: node4의 /etc/target/saveconfig.json에 아직 백스토어가 있습니다.
                 en: /etc/target/saveconfig.json on node4 still has backstores.
+      hints:
+        - goal: target
+          nudge:
+            ko: 백스토어는 LUN으로 연결해야 내보내집니다.
+            en: A backstore is exported only once it is a LUN.
+          diagnosis:
+            ko: 2절처럼 node4에 targetcli를 설치하고 백스토어, 타깃, LUN을 차례로 만듭니다.
+            en: Install targetcli on node4, and create the backstores, the target and the LUNs, as in section 2.
+          command: {machine: node4, type: targetcli ls || dnf list targetcli}
+        - goal: disks
+          nudge:
+            ko: 타깃은 ACL에 이름이 있는 이니시에이터만 받아들입니다.
+            en: The target admits only the initiators that its ACLs name.
+          diagnosis:
+            ko: 3절처럼 노드마다 ACL과 같은 이니시에이터 이름을 쓰고 iscsid를 재시작한 뒤, 타깃을 검색하고 로그인합니다.
+            en: On each node, set the name that its ACL has, restart iscsid, discover the target and log in, as in section 3.
+          command: {machine: node4, type: lsblk --scsi}
+        - goal: restored
+          nudge:
+            ko: 타깃을 중지해도 저장된 설정에서 다시 살아납니다.
+            en: A target that is only stopped comes back from its saved configuration.
+          diagnosis:
+            ko: 4절처럼 로그아웃한 뒤 node4를 되돌립니다. 스냅샷이 없으면 node4에서 targetcli clearconfig confirm=true와 targetcli saveconfig를 실행합니다.
+            en: Log out and restore node4, as in section 4. Without a snapshot, run targetcli clearconfig confirm=true and targetcli saveconfig there.
+          command: {machine: host, type: virsh snapshot-list node4}
     exercise:
       lab: iscsi
       anew: [backstores]
@@ -225,6 +283,39 @@ steps:
             - each: [node2, node3, node4]
               servedAt: {address: '$node.example.com:2224', from: node1}
             - servedAt: {address: 'node1.example.com:2224', from: node4}
+      hints:
+        - goal: device
+          nudge:
+            ko: fence_scsi에는 모든 노드의 에이전트와 모든 노드에 보이는 디스크가 필요합니다.
+            en: fence_scsi needs its agent on every node, and a disk that they all see.
+          diagnosis:
+            ko: 2절처럼 fence-agents-scsi를 설치하고 장치를 만듭니다. 시작하지 못했다면 Failed Resource Actions에 이유가 있습니다.
+            en: Install fence-agents-scsi and create the device, as in section 2. If it didn't start, Failed Resource Actions says why.
+          command: {machine: node4, type: pcs status}
+        - goal: fenced
+          nudge:
+            ko: fence_scsi는 노드의 전원을 끄지 않고 디스크에서 그 노드의 키를 지웁니다.
+            en: fence_scsi removes a node's key from the disk, and leaves its power on.
+          diagnosis:
+            ko: 장치가 시작된 뒤 3절처럼 node4가 아닌 노드를 펜싱합니다. Fencing History에 성공 여부가 나옵니다.
+            en: Once the device has started, fence a node other than node4, as in section 3. Fencing History says whether that succeeded.
+          command: {machine: node4, type: pcs status --full}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제에서는 클러스터와 타깃을 처음부터 다시 만듭니다.
+            en: The exercise builds the cluster and the target from the beginning.
+          diagnosis:
+            ko: 4절처럼 네 머신을 모두 nodeN-pcs-setup으로 되돌립니다. 스냅샷이 없으면 클러스터를 삭제하고, 타깃의 설정을 비운 뒤 저장합니다.
+            en: Return all four machines to nodeN-pcs-setup, as in section 4. Without those snapshots, destroy the cluster, and clear and save the target's configuration.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
+        - goal: ready
+          nudge:
+            ko: 롤백하면 스냅샷 뒤에 설정한 주소, 이름, 패키지가 모두 사라집니다.
+            en: A rollback discards the addresses, names and packages that came after the snapshot.
+          diagnosis:
+            ko: 롤백한 뒤 4절의 나머지 명령을 네 노드 모두에서 실행합니다. 무엇이 빠졌는지는 목표 아래에 나옵니다.
+            en: After the rollback, run the rest of section 4 on all four nodes. The line under the goal names what is missing.
+          command: {machine: node1, type: hostname; ip -brief address; cat /etc/hosts}
     exercise:
       lab: pcs-lab
       anew: [cluster, backstores]
@@ -268,6 +359,32 @@ steps:
               otherwise: {ko: ACL이 꺼져 있습니다., en: ACLs are disabled.}
             - holds: cib('node4', "//acl_role[acl_permission/@kind='read'][@id=//acl_target/role/@id]")
               otherwise: {ko: 읽기 역할을 가진 사용자가 없습니다., en: No user has a role with a read permission.}
+      hints:
+        - &members-hint
+          goal: members
+          nudge:
+            ko: 이후의 단계에는 리소스를 실행할 수 있는 노드 네 대가 필요합니다.
+            en: The later steps need four nodes that can run resources.
+          diagnosis:
+            ko: 클러스터에 없는 노드는 전체 이름으로 pcs cluster node add를 실행해 추가합니다. 오프라인인 노드는 시작하고, 스탠바이와 유지보수 모드는 해제합니다.
+            en: Add a missing node by its full name, with pcs cluster node add. Start a node that is offline, and end any standby or maintenance.
+          command: {machine: node4, type: pcs status nodes}
+        - goal: disks
+          nudge:
+            ko: 클러스터에 노드를 추가해도 디스크는 연결되지 않습니다.
+            en: Adding a node to the cluster doesn't connect it to the disks.
+          diagnosis:
+            ko: 1절처럼 node2의 ACL을 만들고 node2에서 로그인합니다. 타깃의 이름은 직접 정한 것을 씁니다.
+            en: Give node2 an ACL and log in from there, as in section 1. Use your own target's name.
+          command: {machine: node4, type: targetcli ls /iscsi}
+        - goal: reader
+          nudge:
+            ko: ACL은 켜야 적용되고, 역할은 사용자에게 주어야 적용됩니다.
+            en: ACLs apply only once they are enabled, and a role only once a user has it.
+          diagnosis:
+            ko: 2절처럼 ACL을 켜고 읽기 역할을 만든 뒤 사용자에게 줍니다.
+            en: Enable ACLs, create a role that reads, and give it to a user, as in section 2.
+          command: {machine: node4, type: pcs acl}
     exercise:
       lab: acl
       # The slides have enabled ACLs, so an attempt must disable them to be without.
@@ -315,6 +432,16 @@ steps:
               holds: machines.node4.alerts.paths.exists(path, file('$node', path) != '')
               otherwise: {ko: $node에 알림의 스크립트가 없습니다., en: $node lacks the alert's script.}
         - *members
+      hints:
+        - goal: alert
+          nudge:
+            ko: 알림 설정은 모든 노드에 전달되지만 스크립트는 전달되지 않습니다.
+            en: The cluster copies an alert's configuration to every node, but not its script.
+          diagnosis:
+            ko: 1절처럼 네 노드 모두에 스크립트를 설치한 뒤, 알림을 만들고 수신자를 추가합니다.
+            en: Install the script on all four nodes, then create the alert and add its recipient, as in section 1.
+          command: {machine: node4, type: pcs alert; ls -l /var/lib/pacemaker}
+        - *members-hint
     exercise:
       lab: alert-smtp
 
@@ -339,6 +466,24 @@ steps:
             - holds: machines.node4.cluster.resources.exists(id, runs(id) != '' && preference(runs(id), id) > 0)
               otherwise: {ko: 위치 제약 조건이 선호하는 노드에서 실행 중인 리소스가 없습니다., en: No resource is running on a node that a location constraint prefers.}
         - *members
+      hints:
+        - goal: can-run
+          nudge:
+            ko: 펜싱이 켜져 있는데 펜스 장치가 없으면 클러스터는 리소스를 시작하지 않습니다.
+            en: While fencing is enabled and has no device, the cluster starts no resource.
+          diagnosis:
+            ko: 3절처럼 stonith-enabled=false를 설정하거나 펜스 장치를 만듭니다. maintenance-mode도 꺼져 있어야 합니다.
+            en: Set stonith-enabled=false, as in section 3, or create a fence device. maintenance-mode must be off too.
+          command: {machine: node4, type: pcs property}
+        - goal: placed
+          nudge:
+            ko: 리소스는 점수가 가장 높은 노드에서 실행됩니다.
+            en: A resource runs on the node with the highest score.
+          diagnosis:
+            ko: 3절처럼 리소스와 위치 제약 조건을 만들고, 리소스가 시작된 뒤에 삭제합니다.
+            en: Create a resource and its location constraint, as in section 3, and let it start before you delete it.
+          command: {machine: node4, type: crm_simulate -sL}
+        - *members-hint
     exercise:
       lab: score
 
@@ -400,6 +545,39 @@ steps:
             - running: LVM-activate
             - running: Filesystem
             - takesOver: {resource: Filesystem, on: all}
+      hints:
+        - goal: cluster
+          nudge:
+            ko: 노드는 한 클러스터에만 속할 수 있습니다.
+            en: A node can belong to only one cluster.
+          diagnosis:
+            ko: 1절처럼 두 사이트의 클러스터를 삭제하고 네 노드로 하나를 만듭니다. --enable을 쓰고, 스탠바이와 유지보수 모드는 다시 해제합니다.
+            en: Destroy both sites' clusters, and set up one of all four nodes with --enable, as in section 1. End the standby and the maintenance again.
+          command: {machine: node1, type: pcs status}
+        - goal: fencing
+          nudge:
+            ko: 클러스터는 노드를 펜싱한 뒤에야 그 노드의 볼륨을 넘겨받습니다.
+            en: The cluster takes over a node's volume only after it has fenced that node.
+          diagnosis:
+            ko: 3절처럼 모든 노드에 에이전트를 설치하고, 네 노드가 모두 pcmk_host_list에 있는 펜스 장치를 만듭니다.
+            en: Install the agents on every node, and create a fence device whose pcmk_host_list has all four, as in section 3.
+          command: {machine: node1, type: pcs stonith config; pcs stonith status}
+        - goal: identity
+          nudge:
+            ko: LVM은 시스템 ID로 볼륨 그룹을 어느 노드가 소유하는지 구별합니다.
+            en: LVM tells by the system ID which node owns a volume group.
+          diagnosis:
+            ko: 4절처럼 네 노드 모두에서 system_id_source를 uname으로 설정합니다. 디스크가 보이지 않는 노드는 타깃에 로그인해야 합니다.
+            en: Set system_id_source to uname on all four nodes, as in section 4. A node that doesn't list the disks must log in to the target.
+          command: {machine: node1, type: lsblk --scsi; lvm systemid}
+        - goal: volume
+          nudge:
+            ko: 노드는 자신의 장치 파일에 있는 디스크의 볼륨만 넘겨받을 수 있습니다.
+            en: A node can take over only a volume whose disk is in its devices file.
+          diagnosis:
+            ko: 4절처럼 한 노드에서 볼륨을 만들고 다른 노드에서 lvmdevices --adddev를 실행합니다. 그룹에서는 LVM-activate가 Filesystem보다 앞에 옵니다.
+            en: Create the volume on one node and run lvmdevices --adddev on the others, as in section 4. In the group, LVM-activate comes before Filesystem.
+          command: {machine: node1, type: vgs --foreign -o+systemid; pcs resource status}
     exercise:
       lab: lvm
       unscored: [identity]
@@ -463,6 +641,31 @@ steps:
             - each: *all-four
               holds: "'nfs-utils' in machines.$node.packages"
               otherwise: {ko: $node에 nfs-utils가 설치되어 있지 않습니다., en: nfs-utils is not installed on $node.}
+      hints:
+        - goal: volume
+          nudge:
+            ko: NFS 서버는 어느 노드로든 이동할 수 있습니다.
+            en: The NFS server may move to any node.
+          diagnosis:
+            ko: 1절처럼 네 노드 모두에 nfs-utils를 설치하고, 방화벽에서 nfs를 영구 허용한 뒤 다시 읽습니다.
+            en: On all four nodes, install nfs-utils, allow nfs permanently and reload the firewall, as in section 1.
+          command: {machine: node1, type: rpm -q nfs-utils; firewall-cmd --list-services}
+        - goal: share
+          nudge:
+            ko: 그룹은 순서대로 시작하므로, 시작하지 못한 첫 멤버가 나머지를 막습니다.
+            en: A group starts in order, so the first member that can't start holds back the rest.
+          diagnosis:
+            ko: 2절의 순서대로 볼륨, 파일 시스템, 서버, 내보내기, 주소를 만듭니다. 내보내는 디렉터리는 그 파일 시스템 안에 있어야 합니다.
+            en: Create the volume, file system, server, exports and address in the order of section 2. The exported directories must be on that file system.
+          command: {machine: node1, type: pcs status}
+        - goal: cleared
+          nudge:
+            ko: 노드에는 NFS 서버가 하나뿐이고, 연습문제에서 그 서버가 필요합니다.
+            en: A node has only one NFS server, and the exercise needs it.
+          diagnosis:
+            ko: 3절처럼 시연의 그룹을 삭제합니다. 1절의 패키지와 LVM 단계의 클러스터는 그대로 있어야 합니다.
+            en: Delete the demonstration's group, as in section 3. The package of section 1 and the cluster of the LVM step must stay.
+          command: {machine: node1, type: pcs status}
     exercise:
       lab: nfs-vdo
       # node4 is a member, LVM has a devices file, and the fence device lists its disks.
@@ -530,8 +733,8 @@ steps:
           settling: '!idle'
           checks:
             - running: ha_httpd
-            - holds: resources('ha_httpd').exists(r, r.id == 'website')
-              otherwise: {ko: ha_httpd에 website 리소스가 없습니다., en: ha_httpd has no resource website.}
+            - holds: resources('ha_httpd').exists(r, r.agent.matches('apache|httpd'))
+              otherwise: {ko: ha_httpd에 웹 서버 리소스가 없습니다., en: ha_httpd has no web server.}
             - servedAt: {address: 'http://192.168.90.210/index.html', from: node4}
         - id: room
           text:
@@ -543,10 +746,35 @@ steps:
               otherwise: {ko: ha_httpd가 node1이 아닌 노드에서 실행되어야 합니다., en: ha_httpd must run on a node other than node1.}
             - holds: size(resources('Filesystem directory=/var/www/html')) == 0
               otherwise: {ko: /var/www/html에 마운트하는 리소스가 이미 있습니다., en: A resource already mounts /var/www/html.}
+      hints:
+        - goal: prepared
+          nudge:
+            ko: 에이전트는 상태 페이지로 아파치를 감시합니다.
+            en: The agent monitors Apache through its status page.
+          diagnosis:
+            ko: 1절처럼 네 노드 모두에 httpd를 설치하고, 상태 페이지를 설정하고, 방화벽에서 http를 허용합니다.
+            en: On all four nodes, install httpd, configure the status page and allow http, as in section 1.
+          command: {machine: node1, type: rpm -q httpd; grep -rs server-status /etc/httpd; firewall-cmd --list-services}
+        - goal: site
+          nudge:
+            ko: 연습문제는 이 사이트를 그룹 이름과 주소로 가리킵니다.
+            en: The exercise knows this site by its group's name and its address.
+          diagnosis:
+            ko: 2절처럼 볼륨에 페이지를 만들고, 3절처럼 ha_httpd 그룹에 볼륨, 파일 시스템, 192.168.90.210, 서버를 넣습니다.
+            en: Put a page on a volume, as in section 2. Then give the group ha_httpd that volume, its file system, 192.168.90.210 and the server, as in section 3.
+          command: {machine: node1, type: pcs status}
+        - goal: room
+          nudge:
+            ko: 두 웹 사이트는 한 노드의 80번 포트를 함께 쓸 수 없습니다.
+            en: Two web sites can't share port 80 of one node.
+          diagnosis:
+            ko: 3절처럼 ha_httpd가 node1을 피하게 하고, 볼륨은 /var/www에 마운트합니다.
+            en: Let ha_httpd avoid node1 and mount its volume on /var/www, as in section 3.
+          command: {machine: node1, type: pcs resource status; pcs constraint}
     exercise:
       lab: apache
       unscored: [prepared]
-      # No disk is left, and the first site may have any page.
+      # No disk is left, and the first site may have any page and any ids.
       replace:
         # node4 may be a member too.
         'command: pcs node standby node1.example.com node3.example.com}': >-
@@ -559,6 +787,7 @@ steps:
           node1# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdf)
           node1# vgcreate --setautoactivation n vg_web /dev/sdf
           node2-4# lvmdevices --adddev /dev/sdf
+        runs('website'): runs('ha_httpd')
         'from: node4, shows: Hello Pacemaker': 'from: node4'
         grep 'Hello Pacemaker': grep -v 'Hello ApACHE'
         'from: wrong/unread-status-page.sh': 'append: node1# rm /etc/httpd/conf.d/server-status.conf'
@@ -637,6 +866,39 @@ steps:
             - each: *all-four
               holds: size(machines.$node.cluster.online) == 4
               otherwise: {ko: $node에서 온라인인 노드가 네 대가 아닙니다., en: $node does not see four nodes online.}
+      hints:
+        - goal: locking
+          nudge:
+            ko: GFS2를 마운트하는 노드마다 잠금 관리자가 필요합니다.
+            en: Every node that mounts GFS2 needs the lock managers.
+          diagnosis:
+            ko: 2절처럼 모든 노드에 패키지를 설치하고 use_lvmlockd를 켠 뒤, controld와 lvmlockd의 그룹을 클론으로 만듭니다.
+            en: Install the packages and switch use_lvmlockd on, on every node. Then clone a group of controld and lvmlockd, as in section 2.
+          command: {machine: node4, type: pcs status}
+        - goal: mounted
+          nudge:
+            ko: GFS2는 잠금 테이블에 이름이 적힌 클러스터에서만, 저널 수만큼의 노드에 마운트됩니다.
+            en: GFS2 mounts only in the cluster that its lock table names, and on as many nodes as it has journals.
+          diagnosis:
+            ko: 3절처럼 공유 볼륨 그룹에 저널이 네 개인 파일 시스템을 만들고, 그 그룹을 클론으로 만듭니다.
+            en: Create a file system with four journals in a shared volume group, and clone its group, as in section 3.
+          command: {machine: node4, type: pcs status}
+        - goal: options
+          nudge:
+            ko: 네 노드가 둘씩 갈라지면 어느 쪽도 과반수가 아닙니다.
+            en: If four nodes split in two, neither half has a majority.
+          diagnosis:
+            ko: 쿼럼 옵션은 클러스터가 중지된 동안에만 바꿀 수 있습니다. 4절처럼 중지하고 auto_tie_breaker=1을 설정한 뒤 다시 시작합니다.
+            en: Quorum options change only while the cluster is stopped. Stop it, set auto_tie_breaker=1 and start it, as in section 4.
+          command: {machine: node4, type: pcs quorum config}
+        - goal: running
+          nudge:
+            ko: 연습문제는 실행 중인 클러스터에서 시작합니다.
+            en: The exercise begins on a running cluster.
+          diagnosis:
+            ko: 꺼진 머신을 켜고, 4절처럼 pcs cluster start --all로 모든 노드를 시작합니다.
+            en: Switch on any machine that is off, and start every node with pcs cluster start --all, as in section 4.
+          command: {machine: node4, type: pcs status nodes}
     exercise:
       lab: mysql
       # The slide's address is the web site's.
@@ -676,6 +938,31 @@ steps:
             - each: [node1, node2, node3]
               holds: size(lvm('$node').unused) > 0
               otherwise: {ko: $node에 비어 있는 iSCSI 디스크가 없습니다., en: $node has no empty iSCSI disk.}
+      hints:
+        - goal: destroyed
+          nudge:
+            ko: 종합문제에서는 클러스터를 새로 만듭니다.
+            en: The final exercise builds a new cluster.
+          diagnosis:
+            ko: 1절처럼 클러스터를 중지하고 삭제합니다. 그때 꺼져 있던 노드에는 설정이 남으므로, 켠 뒤 그 노드에서 pcs cluster destroy --force를 실행합니다.
+            en: 'Stop and destroy the cluster, as in section 1. A node that was off keeps its configuration: switch it on, and run pcs cluster destroy --force there.'
+          command: {machine: host, type: virsh list --all}
+        - goal: leftovers
+          nudge:
+            ko: 클러스터를 삭제해도 노드의 패키지와 설정은 남습니다.
+            en: Destroying a cluster leaves the nodes' packages and settings.
+          diagnosis:
+            ko: 2절처럼 MySQL과 그 방화벽 규칙을 제거하고 use_lvmlockd를 끕니다. 3306번 포트를 번호로 열었다면 --remove-port로 닫습니다.
+            en: Remove MySQL and its firewall rule, and switch use_lvmlockd off, as in section 2. If you opened port 3306 by number, close it with --remove-port.
+          command: {machine: node3, type: rpm -q mysql-server; firewall-cmd --list-all; grep 'use_lvmlockd =' /etc/lvm/lvm.conf}
+        - goal: disk
+          nudge:
+            ko: 삭제한 클러스터의 예약이 디스크에 남아 쓰기를 거부할 수 있습니다.
+            en: The old cluster's reservation stays on the disk, and may refuse your writes.
+          diagnosis:
+            ko: 3절처럼 예약을 해제하고 디스크를 지운 뒤, 모든 노드에서 파티션 테이블을 다시 읽습니다.
+            en: Clear the reservation, wipe the disk, and have every node read its partition table again, as in section 3.
+          command: {machine: node1, type: lsblk -f}
     exercise:
       lab: wordpress
       ends: all

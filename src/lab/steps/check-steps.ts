@@ -17,8 +17,8 @@ interface StepsOptions extends CheckOptions {
   readonly onPart?: (part: Part) => void;
 }
 
-/** Slides earn nothing, so their goals needn't notice every line. */
-const DEMANDS_ON_SLIDES: readonly Demand[] = ['solution', 'expressions', 'hints', 'tools'];
+/** Slides earn nothing, so their goals needn't notice every line. Their text has the commands, so their hints needn't. */
+const DEMANDS_ON_SLIDES: readonly Demand[] = ['solution', 'expressions', 'tools'];
 
 const READ = { ko: '실습을 읽을 수 있습니다', en: 'the lab can be read' };
 

@@ -65,3 +65,25 @@ export const ANEW = {
     en: 'A backstore from before the exercise was brought back.',
   },
 } satisfies Record<string, Translated>;
+
+export const ANEW_HINT = {
+  nudge: {
+    ko: '스냅샷이나 백업을 복원하면 그때 있던 것이 함께 돌아옵니다.',
+    en: 'A snapshot or a backup brings back whatever was there at the time.',
+  },
+  diagnosis: {
+    ko: '되살린 것을 삭제해도 인정되지 않습니다. 복원하기 전으로 되돌리거나 연습문제를 초기화한 뒤 직접 만듭니다.',
+    en: "Deleting it again doesn't count. Undo to before you restored it, or reset the exercise, and build it yourself.",
+  },
+};
+
+export const EARLIER_HINT = {
+  nudge: {
+    ko: '새 서비스는 기존 서비스와 노드를 함께 쓰므로 주소, 디스크, 마운트 지점, 포트가 따로 필요합니다.',
+    en: 'The new service shares its nodes with the earlier ones, so it needs its own address, disk, mount point and port.',
+  },
+  diagnosis: {
+    ko: '중지되었거나 실패한 기존 서비스를 찾아, 가져온 것을 돌려주고 다시 시작합니다. 데이터를 덮어썼다면 그 전으로 되돌립니다.',
+    en: 'Find the earlier service that is stopped or has failed. Give back what it has lost, and start it again. If its data was overwritten, undo to before that.',
+  },
+};

@@ -6,7 +6,7 @@ import { textFor } from '../format/languages';
 import { LabError, placed } from '../format/problem';
 import type { Path } from '../format/reading/source';
 import type { LabFile } from '../format/schema';
-import { guardsOf } from './guards';
+import { guardHintsOf, guardsOf } from './guards';
 import { STEPS } from './messages';
 import type { Part } from './outline';
 import type { ExerciseFile, StepFile } from './schema';
@@ -51,16 +51,18 @@ function merged<Entry extends { readonly id?: string }>(taken: readonly Entry[] 
   return [...kept, ...own.filter((entry) => !kept.includes(entry))];
 }
 
-function exerciseFields(exercise: ExerciseFile, taken: Partial<LabFile>) {
+function exerciseFields(exercise: ExerciseFile, taken: Partial<LabFile>, machines: string[]) {
   const { lab, replace, without, unscored, anew, ends, ...own } = exercise;
   const tolerated = [taken.tolerated ?? [], own.tolerated ?? []];
+  // The first hint that fits is given.
+  const hints = [...(own.hints ?? []), ...(taken.hints ?? [])];
 
   return {
     ...taken,
     ...own,
     goals: [...merged(taken.goals, own.goals), ...guardsOf(exercise)],
-    // The first hint that fits is given.
-    hints: [...(own.hints ?? []), ...(taken.hints ?? [])],
+    // A lab with any hint must have one for every goal, so the guards get theirs only beside others.
+    hints: hints.length > 0 ? [...hints, ...guardHintsOf(exercise, own.machines ?? taken.machines ?? machines)] : [],
     exam: merged(taken.exam, own.exam),
     promises: merged(taken.promises, own.promises),
     tolerated: tolerated.includes('all') ? 'all' : tolerated.flat(),
@@ -127,10 +129,14 @@ export async function partFiles(files: LabFiles, part: Part, read: ReadLabFiles)
     }),
   });
 
-  // Slides have no test, and their text is their help.
+  // Slides have no test, and no help but their text and their own hints.
   if (part.kind === 'slides')
     return labOf({ ...slides, tolerated: 'all', unaided: true }, { ...own, ...textsOf({}, own) });
 
   const taken = await takenBy(stepped, part, exercise, read);
-  return labOf(exerciseFields(exercise, taken.fields), { ...taken.files, ...own, ...textsOf(taken.files, own) });
+  return labOf(exerciseFields(exercise, taken.fields, common.machines), {
+    ...taken.files,
+    ...own,
+    ...textsOf(taken.files, own),
+  });
 }

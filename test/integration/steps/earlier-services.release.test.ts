@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
+import { lastResort } from '../../../src/lab/grading/advice';
 import { grade } from '../../../src/lab/grading/goals';
 import { aftermath, play } from '../../../src/lab/prover/play';
 import { expandRanges, parseScript } from '../../../src/simulation/scripts/script';
@@ -25,5 +26,6 @@ test.each([
       await aftermath(end),
     );
     expect(verdicts).toMatchObject([{ verdict: 'unmet', reason: { en: expect.stringMatching(reason) } }]);
+    expect((await lastResort(lab, end, 'earlier'))?.command?.text).toMatch(/^crm_mon/);
   },
 );

@@ -16,6 +16,13 @@ const withVirtioDisks = (script: string) =>
     .replaceAll('bus=scsi', 'bus=virtio')
     .replace(/(?<=\/dev\/sd)[b-z]/g, (letter) => String.fromCharCode(letter.charCodeAt(0) - 1));
 
+/** The MySQL slides are typed as they are, so they must find these names by themselves. */
+const withOwnNames = (script: string) =>
+  script
+    .replace('ha_cluster_lab', 'mine')
+    .replaceAll('iscsi-shooter', 'shooter')
+    .replace('create website', 'create www');
+
 /** This student skips the LVM exercise, and gives its disk to the second web site instead of adding one. */
 const SKIPPED = 'whole-course--lvm';
 const HABITS: Readonly<Record<string, (solution: string) => string>> = {
@@ -36,7 +43,7 @@ async function typeSlides(start: World, script: string): Promise<World> {
 const playScript = async (lab: Lab, start: World, script: string) =>
   (await play(lab, start, expandRanges(parseScript(script)))).at(-1) as World;
 
-test('a student with other disk names goes from LVM to WordPress', { timeout: 1_800_000 }, async () => {
+test('a student with other disks and names goes from LVM to WordPress', { timeout: 1_800_000 }, async () => {
   const catalogue = labCatalogue();
   const parts = catalogue.parts.filter(({ of, id }) => of === 'whole-course' && id !== SKIPPED);
   const first = parts.findIndex(({ step }) => step === 'lvm');
@@ -47,7 +54,8 @@ test('a student with other disk names goes from LVM to WordPress', { timeout: 1_
     const { lab } = loaded;
     const start: World = world ? entered(lab, world, 1) : await loaded.start(1);
     const solution = lab.files['solution.sh'] as string;
-    const script = withVirtioDisks(HABITS[id]?.(solution) ?? solution);
+    const own = withVirtioDisks(HABITS[id]?.(solution) ?? solution);
+    const script = id === 'whole-course--mysql--slides' ? own : withOwnNames(own);
 
     const isTyped = at >= first && kind === 'slides';
     world = await aftermath(await (isTyped ? typeSlides(start, script) : playScript(lab, start, script)));

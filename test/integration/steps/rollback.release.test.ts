@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
 import type { Lab } from '../../../src/lab/format/model';
+import { lastResort } from '../../../src/lab/grading/advice';
 import { grade } from '../../../src/lab/grading/goals';
 import { scoreOf } from '../../../src/lab/grading/score';
 import { settle } from '../../../src/lab/grading/settle';
@@ -129,10 +130,12 @@ describe('iscsi', SLOW, () => {
       'node4# gunzip -f /etc/target/saveconfig.json.gz; systemctl start target',
     ],
   ])('a target that is brought back from %s earns nothing', async (_, before, later) => {
-    const { met, points } = await after(await step(), before, later);
+    const known = await step();
+    const { end, met, points } = await after(known, before, later);
 
     expect(met).toContain('luns');
     expect(points).toBe(0);
+    expect(await lastResort(known.exercise, end, 'anew')).toMatchObject({ command: { machine: 'node4' } });
   });
 
   test('a student who clears the target instead of restoring node4 passes', async () => {

@@ -4,7 +4,7 @@ node4# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstor
 node4# targetcli saveconfig
 node1-4# iscsiadm -m session --rescan
 node4# lsblk -f
-node4# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdg)
+node4# pcs stonith update-scsi-devices $(pcs stonith config | awk '/type=fence_scsi/ {print $2}') add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdg)
 node4# parted --script /dev/sdg mklabel gpt mkpart primary 0% 100% set 1 lvm on
 node4# pvcreate /dev/sdg1
 node1-3# partprobe /dev/sdg
@@ -19,7 +19,7 @@ node4# pcs resource clone gfs2_locking meta interleave=true --wait
 # The file system.
 node4# vgcreate --shared vg_gfs2 /dev/sdg1
 node4# lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
-node4# mkfs.gfs2 -O -j4 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
+node4# mkfs.gfs2 -O -j4 -p lock_dlm -t $(crm_attribute -Gq -n cluster-name):gfs2disk /dev/vg_gfs2/lv_gfs2
 node4# pcs resource create gfs2_lv LVM-activate lvname=lv_gfs2 vgname=vg_gfs2 activation_mode=shared vg_access_mode=lvmlockd --group gfs2_vg
 node4# pcs resource clone gfs2_vg meta interleave=true
 node4# pcs constraint order start gfs2_locking-clone then gfs2_vg-clone
