@@ -1,9 +1,11 @@
 // What a student finds at the checkpoints of the whole course.
 import { expect, test } from 'vitest';
+import { observe } from '../../../src/analysis/judge/observe';
 import { labCatalogue } from '../../../src/cli/labs';
 import { unmetVisibleGoals } from '../../../src/lab/grading/goals';
 import { nextHint } from '../../../src/lab/grading/hints';
 import { missingHints } from '../../../src/lab/prover/missing-hints';
+import { labServiceOf } from '../../../src/views/lab-service';
 import { waitsOf } from '../../../src/views/waits';
 
 const course = labCatalogue();
@@ -30,4 +32,14 @@ test("no timer shows the grace period of the NFS demonstration's deleted server"
 
   expect(start.queue.map(({ type }) => type)).toContain('nfs.grace');
   expect(waitsOf(start, [])).toEqual([]);
+});
+
+test.each([
+  ['nfs', { kind: 'unconfigured', hasEarlier: true }],
+  ['scores', { kind: 'unconfigured' }],
+])('%s: the missing service is told from any earlier ones', SLOW, async (step, lack) => {
+  const start = await (await course.load(`whole-course--${step}`)).start(1);
+  const declared = { endpoints: [], resources: ['not_built'], reachable: [], pinged: [] };
+
+  expect(labServiceOf(observe(start), declared).lacks).toEqual([lack]);
 });
