@@ -595,7 +595,6 @@ steps:
       tolerated: &off-node4
         - {weakness: takeover-forbidden, on: [node4]}
         - {weakness: leftover-ban, on: [node4]}
-      exempt: [without sed]
 
   - id: nfs
     title: {ko: NFS 서비스, en: NFS service}
@@ -671,13 +670,18 @@ steps:
       # node4 is a member, LVM has a devices file, and the fence device lists its disks.
       replace:
         for n in node1 node2 node3: for n in node{1..4}
+        "node3# for n in node1 node2 node3; do ssh $n 'firewall-cmd": |-
+          # Precaution: the slides have opened the firewalls already.
+          node3# for n in node{1..4}; do ssh $n 'firewall-cmd
         'node3# lvcreate': |-
-          node1-4# lvmdevices --adddev /dev/sde
+          node1-2# lvmdevices --adddev /dev/sde
+          node4# lvmdevices --adddev /dev/sde
           node3# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sde)
           node3# lvcreate
         '; lvcreate': |-
 
-          node1-4# lvmdevices --adddev /dev/sde
+          node1-2# lvmdevices --adddev /dev/sde
+          node4# lvmdevices --adddev /dev/sde
           node3# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sde)
           node3# lvcreate
         'from: wrong/only-node4-admitted.sh': 'append: node2# firewall-cmd --permanent --remove-service={nfs,nfs3}'
@@ -711,7 +715,6 @@ steps:
               pcs stonith update-scsi-devices resource(fence_scsi)
               add /dev/disk/by-id/wwn-$(lsblk -dno WWN fact(lvm('node3').vgs.ha_lvm_vg_vdo.pvs[0]))
       tolerated: *off-node4
-      exempt: [without dnf install, without firewall-cmd]
 
   - id: apache
     title: {ko: 아파치 서비스, en: Apache service}
@@ -787,6 +790,9 @@ steps:
           node1# pcs stonith update-scsi-devices iscsi-shooter add /dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdf)
           node1# vgcreate --setautoactivation n vg_web /dev/sdf
           node2-4# lvmdevices --adddev /dev/sdf
+        'node1# pcs constraint location web_group prefers': |-
+          # Precaution: the cluster may choose node1 by itself, but needn't.
+          node1# pcs constraint location web_group prefers
         runs('website'): runs('ha_httpd')
         'from: node4, shows: Hello Pacemaker': 'from: node4'
         grep 'Hello Pacemaker': grep -v 'Hello ApACHE'
@@ -831,7 +837,6 @@ steps:
               pcs stonith update-scsi-devices resource(fence_scsi)
               add /dev/disk/by-id/wwn-$(lsblk -dno WWN fact(lvm('node1').vgs.vg_web.pvs[0]))
       tolerated: *off-node4
-      exempt: [without dnf install, without printf, without firewall-cmd]
 
   - id: mysql
     title: {ko: GFS2와 MySQL, en: GFS2 and MySQL}
@@ -975,5 +980,18 @@ steps:
           /dev/sdb
           node2-3# lvmdevices --adddev /dev/sdb
           node1# lvcreate
-      # The earlier steps have done these.
-      exempt: [without fence-agents-scsi, without firewall-cmd, without server-status, without system_id_source, without alert_file.sh.sample]
+        "node1# for n in node{1..3}; do ssh $n 'dnf -y --enablerepo": |-
+          # Precaution: the LVM step has installed the agent already.
+          node1# for n in node{1..3}; do ssh $n 'dnf -y --enablerepo
+        "node1# for n in node{1..3}; do ssh $n 'install -m": |-
+          # Precaution: the step on alerts has installed the script already.
+          node1# for n in node{1..3}; do ssh $n 'install -m
+        "node1# for n in node{1..3}; do ssh $n 'firewall-cmd": |-
+          # Precaution: the Apache step has opened the firewalls already.
+          node1# for n in node{1..3}; do ssh $n 'firewall-cmd
+        "node1# for n in node{1..3}; do ssh $n 'printf": |-
+          # Precaution: the Apache step has added the status page already.
+          node1# for n in node{1..3}; do ssh $n 'printf
+        "node1# for n in node{1..3}; do ssh $n 'sed -i \"s/^.*system_id": |-
+          # Precaution: the LVM step has set the system IDs already.
+          node1# for n in node{1..3}; do ssh $n 'sed -i "s/^.*system_id
