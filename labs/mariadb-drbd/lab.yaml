@@ -72,7 +72,12 @@ goals:
         otherwise:
           ko: /var/lib/mysql에 마운트된 장치가 논리 볼륨이 아닙니다.
           en: The device on /var/lib/mysql is not a logical volume.
-      - startsBefore: [LVM-activate, *mount, *server]
+      # Other services may have volume groups too.
+      - holds: resources('LVM-activate').exists(r, waitsFor('Filesystem directory=/var/lib/mysql', r.id))
+        otherwise:
+          ko: 마운트보다 먼저 시작하는 LVM-activate 리소스가 없습니다.
+          en: No LVM-activate resource starts before the mount.
+      - startsBefore: [*mount, *server]
 
   - id: safe
     text:
