@@ -8,6 +8,9 @@ import { ask } from '../../analysis/judge/request';
 import { addressesOf, directoriesOf, type Service } from '../../analysis/judge/services';
 import { checkBaselineOf } from '../../analysis/stress/baseline';
 import { entryOf } from '../../kernel/records';
+import { Config } from '../../storage/lvm/config';
+import { hasIntactImage, isPartial } from '../../storage/lvm/metadata';
+import { scan } from '../../storage/lvm/scan';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Behaviour } from '../format/model';
@@ -71,8 +74,18 @@ function volumesOf({ service, holders }: ServiceState, world: World): string[] {
   const groups = service.primitives.flatMap(({ parameters }) => parameters.vgname ?? []);
   if (!machine || groups.length === 0) return [];
 
-  const { vgs } = lvmFacts({ world, machine });
-  return groups.flatMap((vg) => Object.keys(entryOf(vgs, vg)?.lvs ?? {}).map((lv) => `${vg}/${lv}`));
+  // Without readable settings, the machine has no volume groups and can't be scanned.
+  const host = { world, machine };
+  if (Object.keys(lvmFacts(host).vgs).length === 0) return [];
+
+  // A group's other disks go on listing a volume whose own disk is gone.
+  return scan(host, new Config(machine))
+    .groups.filter(({ vg }) => groups.includes(vg.name))
+    .flatMap((group) =>
+      group.vg.lvs
+        .filter((lv) => !isPartial(group, lv) || hasIntactImage(group, lv))
+        .map((lv) => `${group.vg.name}/${lv.name}`),
+    );
 }
 
 /** An active volume goes on working after its disk was given to another service, until it has to move. */
