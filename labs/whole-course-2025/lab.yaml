@@ -1,0 +1,773 @@
+id: whole-course-2025
+title: {ko: 내 클러스터로 과정 전체 따라 하기(2025년판), en: 'The whole course on your own cluster, 2025 edition'}
+world: bare
+tools: course
+machines: [node1, node2, node3, node4, host]
+
+steps:
+  - id: cluster
+    title: {ko: 첫 클러스터, en: The first cluster}
+    slides:
+      machines: [host, node1, node2, node3, node4]
+      goals:
+        - id: snapshots
+          text: {ko: 노드마다 스냅샷 nodeN-pcs-setup이 있습니다., en: Each node has a snapshot nodeN-pcs-setup.}
+          checks:
+            - each: &nodes [node1, node2, node3, node4]
+              probe: {machine: host, run: virsh snapshot-info $node $node-pcs-setup}
+              otherwise: {ko: $node에 $node-pcs-setup 스냅샷이 없습니다., en: $node has no snapshot $node-pcs-setup.}
+        - id: prepared
+          level: extended
+          latched: true
+          text: {ko: 네 노드에서 pcsd를 시작했습니다., en: You have started pcsd on all four nodes.}
+          checks:
+            - &pcsd
+              each: *nodes
+              holds: machines.$node.units.pcsd.active && machines.$node.units.firewalld.active
+              otherwise: {ko: $node에서 pcsd 또는 firewalld가 실행되고 있지 않습니다., en: pcsd or firewalld is not running on $node.}
+        - id: formed
+          level: extended
+          latched: true
+          text: {ko: 클러스터를 만들고 네 번째 노드를 추가했습니다., en: 'You have set up a cluster, and added the fourth node.'}
+          checks:
+            - holds: size(machines.node1.cluster.online) == 4
+              otherwise: {ko: node1에서 온라인인 노드가 네 대가 아닙니다., en: node1 does not see four nodes online.}
+        - id: rolled-back
+          text: {ko: 스냅샷을 만들 때처럼 네 머신에 클러스터 소프트웨어가 없습니다., en: 'All four machines are without cluster software, as at their snapshots.'}
+          checks:
+            - &running
+              each: *nodes
+              holds: machines.$node.running
+              otherwise: {ko: $node 머신이 실행 중이 아닙니다., en: $node is not running.}
+            - each: *nodes
+              holds: "!('pcs' in machines.$node.packages)"
+              otherwise: {ko: $node에 아직 pcs가 설치되어 있습니다., en: pcs is still installed on $node.}
+            - &no-cluster
+              each: *nodes
+              holds: '!machines.$node.cluster.configured'
+              otherwise: {ko: $node에 아직 클러스터 설정이 있습니다., en: $node still has a cluster configuration.}
+    exercise:
+      lab: cluster-lab
+      # A snapshot that was taken later may have them.
+      unscored: [network, names]
+      anew: [pcs, cluster]
+      ends: all
+
+  - id: members
+    title: {ko: 노드 추가와 제거, en: Adding and removing nodes}
+    exercise:
+      lab: node-add-remove
+      # Whoever prepared all four nodes for the last exercise has done this.
+      unscored: [node4-ready]
+      # The first cluster's slides add and remove nodes too.
+      anew: [cluster]
+
+  - id: iscsi
+    title: {ko: iSCSI 공유 디스크, en: Shared disks over iSCSI}
+    slides:
+      machines: &from-node4 [node4, node1, node2, node3, host]
+      subject: storage
+      goals:
+        - id: target
+          level: extended
+          latched: true
+          text: {ko: node4에서 디스크를 내보냈습니다., en: You have exported disks from node4.}
+          checks:
+            - holds: machines.node4.target.backstores.exists(b, b.exported)
+              otherwise: {ko: node4에 LUN이 없습니다., en: node4 has no LUN.}
+        - id: disks
+          level: extended
+          latched: true
+          text: {ko: 네 노드 모두에 디스크를 연결했습니다., en: You have connected all four nodes to the disks.}
+          checks:
+            - &connected
+              each: *nodes
+              holds: size(machines.$node.initiator.disks) >= 3
+              otherwise: {ko: $node에 보이는 iSCSI 디스크가 세 개보다 적습니다., en: $node sees fewer than three iSCSI disks.}
+        - id: restored
+          text: {ko: 시연하기 전처럼 node4에 타깃이 없습니다., en: 'node4 is without a target, as before the demonstration.'}
+          checks:
+            - *running
+            # A target that is only stopped comes back from its file.
+            - &no-target
+              holds: size(machines.node4.target.backstores) == 0 && !file('node4', '/etc/target/saveconfig.json').contains('plugin')
+              otherwise:
+                ko: node4 또는 그 /etc/target/saveconfig.json에 아직 백스토어가 있습니다.
+                en: node4, or its /etc/target/saveconfig.json, still has backstores.
+    exercise:
+      lab: iscsi
+      anew: [backstores]
+      machines: *from-node4
+      hints:
+        - goal: disks
+          each: &members [node1, node2, node3]
+          when: size(machines.node4.initiator.disks) >= 3 && machines.$node.initiator.disks.exists(d, !(d in machines.node4.initiator.disks))
+          nudge:
+            ko: $node 노드와 node4에서 lsblk --scsi -o NAME,MODEL,WWN의 출력을 비교합니다.
+            en: Compare lsblk --scsi -o NAME,MODEL,WWN on $node and on node4.
+          diagnosis:
+            ko: $node에 예전 타깃의 세션이 남아 있어 예전 디스크가 그대로 보입니다. 로그아웃한 뒤 다시 로그인합니다.
+            en: $node has kept its session from the earlier target, and still lists the old disks. Log out, and log in again.
+          command: {machine: $node, type: iscsiadm -m node --logout; iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login}
+
+  - id: fencing
+    title: {ko: 펜싱과 pcs-lab, en: Fencing and pcs-lab}
+    slides:
+      subject: fencing
+      goals:
+        - id: device
+          level: extended
+          latched: true
+          text: {ko: fence_scsi 장치를 시작했습니다., en: You have started a fence_scsi device.}
+          settling: '!idle'
+          checks:
+            - running: fence_scsi
+        - id: fenced
+          level: extended
+          latched: true
+          text: {ko: 노드 하나를 펜싱하여 디스크에서 그 키를 없앴습니다., en: 'You have fenced a node, which removed its key from the disk.'}
+          checks:
+            - holds: >-
+                reached('device')
+                && machines.node4.target.backstores.exists(b, size(b.keys) > 0 && size(b.keys) < size(machines.node1.cluster.nodes))
+              otherwise: {ko: 아직 키를 잃은 노드가 없습니다., en: No node has lost its key yet.}
+        - id: rolled-back
+          text: {ko: 클러스터와 타깃이 남아 있지 않습니다., en: Neither the cluster nor the target is left.}
+          checks: [*running, *no-cluster, *no-target]
+        - id: ready
+          text: {ko: '롤백한 네 노드에 이름, pcs 0.11.7, SSH 키가 준비되어 있습니다.', en: 'After the rollback, all four nodes have their names, pcs 0.11.7 and the SSH key.'}
+          checks:
+            - *no-cluster
+            - each: *nodes
+              holds: machines.$node.hostname == '$node.example.com'
+              otherwise: {ko: $node의 호스트 이름이 $node.example.com이 아닙니다., en: The host name of $node is not $node.example.com.}
+            - each: *nodes
+              holds: "['1', '2', '3', '4'].all(i, resolves('$node', 'node' + i + '.example.com', '192.168.90.1' + i + '0'))"
+              otherwise: {ko: $node에서 internal 주소로 해석되지 않는 노드 이름이 있습니다., en: 'On $node, not all four names resolve to their internal addresses.'}
+            - each: *nodes
+              holds: password('$node', 'hacluster', 'centos')
+              otherwise: {ko: $node에서 hacluster의 암호가 centos가 아닙니다., en: 'On $node, the password of hacluster is not centos.'}
+            - *pcsd
+            - each: *nodes
+              probe: {machine: node1, run: ssh -o BatchMode=yes $node pcs --version, shows: '0\.11\.7'}
+              otherwise:
+                ko: node1에서 암호 없이 $node에 접속할 수 없거나, 그 노드의 pcs가 0.11.7이 아닙니다.
+                en: node1 can't log in to $node without a password, or pcs is not 0.11.7 there.
+    exercise:
+      lab: pcs-lab-2025
+      anew: [cluster, backstores]
+      machines: [node1, node4, node2, node3, host]
+      # Later slides need the target on node4.
+      replace:
+        node2: node4
+        192.168.90.120: 192.168.90.140
+        Any node may be the target.: The target is node4, and its name is `iqn.2023-02.com.example:blocks`.
+        타깃은 어느 노드에 두어도 됩니다.: 타깃은 node4에 두고, 이름은 `iqn.2023-02.com.example:blocks`로 하십시오.
+      goals:
+        - id: luns
+          text: {ko: node4의 타깃이 2 GiB 파일 세 개를 LUN으로 제공합니다., en: The target on node4 offers the three files of 2 GiB as LUNs.}
+          checks:
+            - holds: "'iqn.2023-02.com.example:blocks' in machines.node4.target.names"
+              otherwise:
+                ko: node4에 타깃 iqn.2023-02.com.example:blocks가 없습니다. 뒤의 슬라이드에서 이 이름을 씁니다.
+                en: node4 has no target iqn.2023-02.com.example:blocks. Later slides use that name.
+            - holds: >-
+                ['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw'].all(name,
+                machines.node4.target.backstores.exists(b, name in [b.file, b.name] && b.gib == 2.0 && b.exported))
+              otherwise:
+                ko: node4가 file-block.raw, nfs-block.raw, gfs2-block.raw를 모두 2 GiB LUN으로 제공하지는 않습니다.
+                en: node4 doesn't offer all of file-block.raw, nfs-block.raw and gfs2-block.raw as LUNs of 2 GiB.
+      ends: all
+
+  - id: drbd
+    title: {ko: DRBD 직접 구성, en: DRBD by hand}
+    slides:
+      subject: storage
+      goals:
+        - id: disks
+          text: {ko: node1부터 node3까지 로컬 디스크 vdb가 있습니다., en: node1 to node3 each have a local disk vdb.}
+          checks:
+            - each: *members
+              probe: {machine: $node, run: test -b /dev/vdb}
+              otherwise: {ko: $node에 /dev/vdb가 없습니다., en: $node has no /dev/vdb.}
+        - id: mirror
+          level: extended
+          latched: true
+          text: {ko: 두 사본을 동기화했습니다., en: You have synchronized the two copies.}
+          checks:
+            - holds: size(machines.node1.drbd.replicating) > 0
+              otherwise: {ko: node1에 동기화된 DRBD 리소스가 없습니다., en: node1 has no DRBD resource that is in sync.}
+        - id: rolled-back
+          text: {ko: node1과 node2에 DRBD가 없고 vdb가 비어 있습니다., en: 'node1 and node2 are without DRBD, and their vdb is empty.'}
+          settling: '!idle'
+          checks:
+            - each: [node1, node2]
+              holds: "!('drbd9x-utils' in machines.$node.packages)"
+              otherwise: {ko: $node에 아직 DRBD가 설치되어 있습니다., en: DRBD is still installed on $node.}
+            - each: [node1, node2]
+              probe: {machine: $node, run: test -b /dev/vdb && ! blkid /dev/vdb}
+              otherwise: {ko: $node의 /dev/vdb가 없거나 비어 있지 않습니다., en: '/dev/vdb on $node is missing, or not empty.'}
+            - holds: machines.node1.cluster.quorate
+              otherwise: {ko: node1이 아직 클러스터에 합류하지 않았습니다., en: node1 has not joined the cluster yet.}
+    exercise:
+      lab: drbd-by-hand
+      machines: [node1, node2, node3, node4, host]
+      # sdb is shared.
+      replace: {/dev/sdb: /dev/vdb}
+
+  - id: acl
+    title: {ko: 접근 제어 목록(ACL), en: Access control lists}
+    slides:
+      goals:
+        - &four-online
+          id: members
+          text: {ko: 네 노드가 모두 클러스터에서 온라인입니다., en: All four nodes are online in the cluster.}
+          settling: '!idle'
+          checks:
+            - *connected
+            - each: *nodes
+              holds: "'$node.example.com' in machines.node1.cluster.online"
+              otherwise: {ko: node1의 클러스터에서 $node.example.com 노드가 온라인이 아닙니다., en: $node.example.com is not online in the cluster of node1.}
+            - &none-resting
+              holds: size(machines.node1.cluster.standby + machines.node1.cluster.maintenance) == 0 && !same(option('maintenance-mode'), 'true')
+              otherwise: {ko: 스탠바이나 유지보수 모드가 아직 켜져 있습니다., en: Standby or maintenance is still on.}
+        - id: web
+          text: {ko: web 리소스가 실행 중입니다., en: The resource web runs.}
+          settling: '!idle'
+          checks:
+            - running: web
+        - id: reader
+          level: extended
+          text: {ko: ACL이 켜져 있고 읽기 역할을 가진 사용자가 있습니다., en: 'ACLs are enabled, and a user has a role that reads.'}
+          checks:
+            - holds: same(option('enable-acl'), 'true')
+              otherwise: {ko: ACL이 꺼져 있습니다., en: ACLs are disabled.}
+            - holds: cib('node1', "//acl_role[acl_permission/@kind='read'][@id=//acl_target/role/@id]")
+              otherwise: {ko: 읽기 역할을 가진 사용자가 없습니다., en: No user has a role with a read permission.}
+    exercise:
+      lab: acl
+      # The slides have enabled ACLs, so an attempt must disable them to be without.
+      replace:
+        'node4# pcs acl enable': "# Precaution: the slides have enabled ACLs already.\nnode4# pcs acl enable"
+        'without: acl enable': 'append: node4# pcs acl disable'
+
+  - id: alerts
+    title: {ko: 알림, en: Alerts}
+    slides:
+      goals:
+        - id: alert
+          level: extended
+          latched: true
+          text: {ko: 수신자가 있는 알림을 만들었습니다., en: You have made an alert with a recipient.}
+          checks:
+            - holds: cib('node1', '//alert/recipient')
+              otherwise: {ko: 수신자가 있는 알림이 없습니다., en: There is no alert with a recipient.}
+        - id: mailer
+          text: {ko: 모든 노드에서 메일을 보낼 수 있습니다., en: Every node can send mail.}
+          checks:
+            - each: *nodes
+              holds: "'s-nail' in machines.$node.packages && machines.$node.units.postfix.active && machines.$node.units.postfix.enabled"
+              otherwise: {ko: $node에 s-nail이 없거나 postfix가 지금 또는 부팅할 때 실행되지 않습니다., en: '$node lacks s-nail, or does not run postfix now and at boot.'}
+        - id: cleared
+          text: {ko: 클러스터에 알림이 남아 있지 않습니다., en: The cluster has no alert left.}
+          checks:
+            - holds: "!cib('node1', '//alert')"
+              otherwise: {ko: 알림이 아직 있습니다., en: An alert is still there.}
+        - *four-online
+    exercise:
+      lab: alerts-2025
+      # node4 is a member.
+      replace:
+        node1-3: node1-4
+        '[node1, node2, node3]': '[node1, node2, node3, node4]'
+        three nodes: four nodes
+        세 노드: 네 노드
+
+  - id: recovery-site
+    title: {ko: 재해 복구 사이트, en: A recovery site}
+    slides:
+      goals:
+        - id: paired
+          level: extended
+          latched: true
+          text: {ko: 복구 사이트를 등록했습니다., en: You have registered a recovery site.}
+          checks:
+            - holds: machines.node3.site.role == 'RECOVERY'
+              otherwise: {ko: node3의 역할이 Recovery가 아닙니다., en: node3 does not have the role Recovery.}
+        - &destroyed
+          id: destroyed
+          text: {ko: 어느 노드에도 클러스터가 없습니다., en: No node is in a cluster.}
+          checks: [*running, *no-cluster]
+    exercise:
+      lab: dr-2025
+      anew: [cluster]
+      machines: [node1, node3, node2, node4, host]
+      # There are four nodes, and no service network.
+      replace:
+        192.168.10.: 192.168.90.
+        ' node5 and node6 may each join a site, or stay unused.': ''
+        ' node5와 node6은 각 사이트의 세 번째 노드로 써도 되고 쓰지 않아도 됩니다.': ''
+        'node1# pcs host auth': "# Precaution: the earlier steps may have authenticated the nodes already.\nnode1# pcs host auth"
+      ends: all
+
+  - id: resources
+    title: {ko: '리소스, 점수, 쿼럼', en: 'Resources, scores and quorum'}
+    slides:
+      goals:
+        - &six-disks
+          id: disks
+          text: {ko: 노드에 iSCSI 디스크 여섯 개가 보입니다., en: The nodes see six iSCSI disks.}
+          checks:
+            - each: *members
+              holds: size(machines.$node.initiator.disks) >= 6 && machines.$node.initiator.automatic
+              otherwise: {ko: $node에서 iSCSI 디스크 여섯 개가 지금 또는 재부팅 뒤에 보이지 않습니다., en: '$node lacks the six iSCSI disks, now or after a reboot.'}
+        - id: snapshots
+          text: {ko: 노드마다 스냅샷 before-services가 있습니다., en: Each node has a snapshot before-services.}
+          checks:
+            - each: *nodes
+              probe: {machine: host, run: virsh snapshot-info $node before-services}
+              otherwise: {ko: $node에 before-services 스냅샷이 없습니다., en: $node has no snapshot before-services.}
+        - &cluster
+          id: cluster
+          text:
+            ko: node1, node2, node3이 ha_cluster_lab에서 온라인이고, 부팅할 때 클러스터를 시작합니다.
+            en: node1, node2 and node3 are online in ha_cluster_lab, and start it at boot.
+          settling: '!idle'
+          checks:
+            - &three-online
+              each: *members
+              holds: >-
+                machines.$node.cluster.name == 'ha_cluster_lab' && size(machines.$node.cluster.nodes) == 3
+                && size(machines.$node.cluster.online) == 3
+              otherwise:
+                ko: $node에서 세 노드가 모두 온라인인 ha_cluster_lab이 보이지 않습니다.
+                en: $node does not see a cluster ha_cluster_lab of three nodes, all online.
+            - each: *members
+              holds: machines.$node.units.pacemaker.enabled
+              otherwise: {ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다., en: The cluster does not start at boot on $node.}
+            - *none-resting
+        - id: quorum-device
+          level: extended
+          latched: true
+          text: {ko: 쿼럼 장치를 추가해 보았습니다., en: You have added a quorum device.}
+          checks:
+            - holds: machines.node1.units['corosync-qdevice'].active
+              otherwise: {ko: node1에서 corosync-qdevice가 실행되고 있지 않습니다., en: corosync-qdevice is not running on node1.}
+        - id: placed
+          level: extended
+          latched: true
+          text: {ko: 리소스를 선호하는 노드에서 실행해 보았습니다., en: You have run a resource on the node that it prefers.}
+          settling: '!idle'
+          checks:
+            - holds: machines.node1.cluster.resources.exists(id, runs(id) != '' && preference(runs(id), id) > 0)
+              otherwise: {ko: 위치 제약 조건이 선호하는 노드에서 실행 중인 리소스가 없습니다., en: No resource is running on a node that a location constraint prefers.}
+
+  - id: lvm
+    title: {ko: 클러스터의 LVM2, en: LVM2 in a cluster}
+    slides:
+      subject: storage
+      goals:
+        - *six-disks
+        - *cluster
+        - id: fencing
+          text: {ko: 모든 노드를 펜싱할 수 있습니다., en: Every node can be fenced.}
+          settling: '!idle'
+          checks:
+            - running: stonith
+            - fenceable: all
+        - id: identity
+          text: {ko: 모든 멤버에 LVM 시스템 ID가 있습니다., en: Every member has an LVM system ID.}
+          checks:
+            - each: *members
+              holds: lvm('$node').systemId == machines.$node.hostname
+              otherwise: {ko: $node의 시스템 ID가 호스트 이름이 아닙니다., en: The system ID of $node is not its host name.}
+        - id: volume
+          text: {ko: ha_lvm_group이 vg_ha_lvm의 볼륨을 마운트합니다., en: ha_lvm_group mounts a volume of vg_ha_lvm.}
+          settling: '!idle'
+          checks:
+            - running: ha_lvm_group vgname=vg_ha_lvm
+            - running: ha_lvm_group directory=/home/lvm_directory
+    exercise:
+      lab: lvm-2025
+      # The guard for all earlier services stands in for it, here and below.
+      without: [existing]
+
+  - id: nfs
+    title: {ko: NFS 서비스, en: NFS service}
+    slides:
+      subject: storage
+      goals:
+        - &base
+          id: base
+          text:
+            ko: LVM 슬라이드에서 만든 클러스터와 ha_lvm_group이 실행 중입니다.
+            en: The cluster from the LVM slides runs, with ha_lvm_group.
+          settling: '!idle'
+          checks:
+            - *three-online
+            - running: ha_lvm_group vgname=vg_ha_lvm
+        - id: built
+          level: extended
+          latched: true
+          text: {ko: 클러스터로 디렉터리를 내보냈습니다., en: You have had the cluster export a directory.}
+          settling: '!idle'
+          checks:
+            - running: exportfs
+            - running: IPaddr2 ip=192.168.90.250
+        - id: rolled-back
+          text: {ko: NFS 서버와 192.168.90.250 주소를 쓰는 리소스가 없습니다., en: No resource has the NFS server or 192.168.90.250.}
+          checks:
+            - holds: size(resources('nfsserver|exportfs|nfsnotify') + resources('IPaddr2 ip=192.168.90.250')) == 0
+              otherwise: &left-over {ko: 시연에서 만든 리소스가 아직 있습니다., en: Resources of the demonstration are still there.}
+    exercise:
+      lab: nfs-2025
+      # The last exercise has taken sdc.
+      replace: {/dev/sdc: /dev/sdd, /dev/sdd: /dev/sde}
+      without: [existing]
+
+  - id: apache
+    title: {ko: 아파치 서비스, en: Apache service}
+    slides:
+      goals:
+        - *base
+        - id: built
+          level: extended
+          latched: true
+          text: {ko: 클러스터로 192.168.90.210에서 아파치를 실행했습니다., en: You have had the cluster run Apache at 192.168.90.210.}
+          settling: '!idle'
+          checks:
+            - running: heartbeat:apache
+            - running: IPaddr2 ip=192.168.90.210
+        - id: rolled-back
+          text: {ko: 시연하기 전처럼 노드에 아파치가 없습니다., en: 'The nodes are without Apache, as before the demonstration.'}
+          checks:
+            - holds: size(resources('heartbeat:apache') + resources('Filesystem directory=/var/www/html')) == 0
+              otherwise: *left-over
+            - each: *members
+              holds: "!('httpd' in machines.$node.packages)"
+              otherwise: {ko: $node에 아직 httpd가 설치되어 있습니다., en: httpd is still installed on $node.}
+    exercise:
+      lab: apache-2025
+      # The last exercise has taken sdd.
+      replace: {/dev/sdd: /dev/sde, /dev/sde: /dev/sdf}
+      without: [existing]
+
+  - id: gfs2
+    title: {ko: GFS2, en: GFS2}
+    slides:
+      subject: storage
+      goals:
+        - *base
+        - id: built
+          level: extended
+          latched: true
+          text: {ko: 세 노드에서 GFS2를 동시에 마운트했습니다., en: You have had all three nodes mount GFS2 at once.}
+          settling: '!idle'
+          checks:
+            - each: *members
+              running: {resource: Filesystem fstype=gfs2, on: $node}
+        - id: rolled-back
+          text: {ko: 시연하기 전처럼 잠금 관리자와 vg_gfs2가 없습니다., en: 'The lock managers and vg_gfs2 are gone, as before the demonstration.'}
+          checks:
+            - holds: size(resources('controld|lvmlockd') + resources('Filesystem fstype=gfs2')) == 0
+              otherwise: *left-over
+            - each: *members
+              holds: "!('dlm' in machines.$node.packages) && !has(lvm('$node').vgs.vg_gfs2)"
+              otherwise: {ko: $node에 아직 dlm이나 vg_gfs2가 있습니다., en: $node still has dlm or vg_gfs2.}
+    exercise:
+      lab: gfs2-2025
+      # The last exercise has taken sde.
+      replace:
+        /dev/sde: /dev/sdf
+        Use sde, or add sdf as page 281 does.: Use sdf.
+        sde를 써도 되고 281쪽처럼 sdf를 추가해도 됩니다.: sdf를 쓰십시오.
+      without: [existing]
+
+  - id: tomcat
+    title: {ko: Tomcat 서비스, en: Tomcat service}
+    slides:
+      goals:
+        - id: application
+          text: {ko: 모든 멤버에 /root/ROOT.war가 있고 8080번 포트가 열려 있습니다., en: 'Every member has /root/ROOT.war, and port 8080 is open.'}
+          checks:
+            - each: *members
+              probe: {machine: $node, run: test -s /root/ROOT.war}
+              otherwise: {ko: $node에 /root/ROOT.war가 없습니다., en: $node has no /root/ROOT.war.}
+            - each: *members
+              admits: {machine: $node, from: 192.168.90.0/24, port: 8080}
+        - *base
+        - id: built
+          level: extended
+          latched: true
+          text: {ko: 클러스터로 192.168.90.220에서 Tomcat을 실행했습니다., en: You have had the cluster run Tomcat at 192.168.90.220.}
+          settling: '!idle'
+          checks:
+            - running: systemd:tomcat|heartbeat:tomcat
+            - running: IPaddr2 ip=192.168.90.220
+        - id: rolled-back
+          text: {ko: 시연하기 전처럼 노드에 Tomcat이 없습니다., en: 'The nodes are without Tomcat, as before the demonstration.'}
+          checks:
+            - holds: size(resources('systemd:tomcat|heartbeat:tomcat') + resources('IPaddr2 ip=192.168.90.220')) == 0
+              otherwise: *left-over
+            - each: *members
+              holds: "!('tomcat' in machines.$node.packages)"
+              otherwise: {ko: $node에 아직 tomcat이 설치되어 있습니다., en: tomcat is still installed on $node.}
+    exercise:
+      lab: tomcat
+      without: [existing]
+      # It may follow ha_lvm_group, which the web site keeps off node2.
+      tolerated:
+        - {weakness: takeover-forbidden, on: [node2]}
+
+  - id: pgsql
+    title: {ko: DRBD 위의 PostgreSQL, en: PostgreSQL on DRBD}
+    slides:
+      subject: storage
+      goals:
+        - id: prepared
+          text: {ko: 모든 멤버에 DRBD와 디스크 vdc가 있고 포트가 열려 있습니다., en: 'Every member has DRBD and a disk vdc, and the ports are open.'}
+          checks:
+            - each: *members
+              probe: {machine: $node, run: test -b /dev/vdc && command -v drbdadm}
+              otherwise: {ko: $node에 /dev/vdc나 DRBD가 없습니다., en: $node lacks /dev/vdc or DRBD.}
+            - each: *members
+              admits: {machine: $node, from: 192.168.90.0/24, port: 7789}
+            - each: *members
+              admits: {machine: $node, from: 192.168.90.0/24, port: 5432}
+        - *base
+        - id: built
+          level: extended
+          latched: true
+          text: {ko: 클러스터로 미러 위에서 PostgreSQL을 실행했습니다., en: You have had the cluster run PostgreSQL on a mirror.}
+          settling: '!idle'
+          checks:
+            - running: linbit:drbd
+            - running: heartbeat:pgsql
+        - id: rolled-back
+          text: {ko: 시연하기 전처럼 노드에 PostgreSQL이 없고 vdc가 비어 있습니다., en: 'The nodes are without PostgreSQL, and vdc is empty, as before the demonstration.'}
+          checks:
+            - holds: size(resources('linbit:drbd|heartbeat:pgsql')) == 0
+              otherwise: *left-over
+            - each: *members
+              probe: {machine: $node, run: '! rpm -q postgresql-server && ! blkid /dev/vdc'}
+              otherwise: {ko: $node에 아직 postgresql-server가 있거나 /dev/vdc가 비어 있지 않습니다., en: '$node still has postgresql-server, or /dev/vdc is not empty.'}
+    exercise:
+      lab: pgsql-drbd
+      # node4 is no member, and all the sd disks are shared.
+      replace:
+        'node{1..4}': 'node{1..3}'
+        'node{2..4}': 'node{2..3}'
+        "  on node4.example.com { address 192.168.90.140:7789; node-id 3; }\n": ''
+        ' node4.example.com; }': '; }'
+        'each: [node1, node2, node3, node4]': 'each: [node1, node2, node3]'
+        /dev/sdb /dev/sdc: /dev/sd[b-g]
+        /dev/sdd: /dev/vdc
+
+  - id: mariadb
+    title: {ko: 'MariaDB: DRBD에서 LVM으로', en: 'MariaDB: from DRBD to LVM'}
+    slides:
+      subject: storage
+      goals:
+        - id: prepared
+          text: {ko: 모든 멤버에 DRBD와 디스크 vdd가 있고 포트가 열려 있습니다., en: 'Every member has DRBD and a disk vdd, and the ports are open.'}
+          checks:
+            - each: *members
+              probe: {machine: $node, run: test -b /dev/vdd && command -v drbdadm}
+              otherwise: {ko: $node에 /dev/vdd나 DRBD가 없습니다., en: $node lacks /dev/vdd or DRBD.}
+            - each: *members
+              admits: {machine: $node, from: 192.168.90.0/24, port: 7790}
+            - each: *members
+              admits: {machine: $node, from: 192.168.90.0/24, port: 3306}
+        - *base
+        - id: built
+          level: extended
+          latched: true
+          text: {ko: 클러스터로 192.168.90.230에서 MariaDB를 실행했습니다., en: You have had the cluster run MariaDB at 192.168.90.230.}
+          settling: '!idle'
+          checks:
+            - running: systemd:mariadb|service:mariadb
+            - running: IPaddr2 ip=192.168.90.230
+        - id: rolled-back
+          text: {ko: 시연하기 전처럼 노드에 MariaDB가 없고 vdd가 비어 있습니다., en: 'The nodes are without MariaDB, and vdd is empty, as before the demonstration.'}
+          checks:
+            - holds: size(resources('systemd:mariadb|service:mariadb')) == 0
+              otherwise: *left-over
+            - each: *members
+              probe: {machine: $node, run: '! rpm -q mariadb-server && ! blkid /dev/vdd'}
+              otherwise: {ko: $node에 아직 mariadb-server가 있거나 /dev/vdd가 비어 있지 않습니다., en: '$node still has mariadb-server, or /dev/vdd is not empty.'}
+    exercise:
+      lab: mariadb-drbd
+      # PostgreSQL's mirror has the device and the port, and its solution the group's name.
+      replace:
+        'node{1..4}': 'node{1..3}'
+        'node{2..4}': 'node{2..3}'
+        "  on node4.example.com { address 192.168.90.140:7789; node-id 3; }\n": ''
+        ' node4.example.com; }': '; }'
+        'each: [node1, node2, node3, node4]': 'each: [node1, node2, node3]'
+        /dev/sdb /dev/sdc: /dev/sd[b-g]
+        node1-4: node1-3
+        four nodes: three nodes
+        네 노드: 세 노드
+        /dev/sdd: /dev/vdd
+        /dev/sdb: /dev/sdg
+        /dev/drbd2: /dev/drbd3
+        ':7789': ':7790'
+        group database: group mariadb
+        move database: move mariadb
+        add database: add mariadb
+        remove database: remove mariadb
+        'node1# lvcreate': "node2-3# lvmdevices --adddev /dev/sdg\nnode1# lvcreate"
+      goals:
+        # The lab's own would take PostgreSQL's mirror for it.
+        - id: mirror
+          latched: true
+          text: {ko: DRBD 미러 resource2가 연결되어 있고 모든 사본이 UpToDate입니다., en: 'The DRBD mirror resource2 is connected, and all its copies are UpToDate.'}
+          checks:
+            - holds: size(machines.filter(m, 'resource2' in machines[m].drbd.replicating)) >= 2
+              otherwise: {ko: 연결되고 동기화된 DRBD 리소스 resource2가 없습니다., en: No DRBD resource resource2 is connected and in sync.}
+            - each: *members
+              probe: {machine: $node, run: '! lsblk -rno NAME /dev/sd[b-g] | grep ^drbd[0-9]'}
+              otherwise: {ko: $node의 사본이 /dev/vdd가 아닌 공유 디스크에 있습니다., en: "$node's copy is on a shared disk, not on /dev/vdd."}
+      # The lab's own take any mirror, address or volume group for this one. Each goal's last hint here always fits.
+      hints:
+        - goal: mirror
+          each: *members
+          when: "!files('$node', '/etc/drbd.d').contains('resource resource2')"
+          nudge: {ko: $node에서 /etc/drbd.d를 확인합니다., en: Look in /etc/drbd.d on $node.}
+          diagnosis:
+            ko: $node에 resource2의 설정이 없습니다. 장치와 포트는 PostgreSQL의 미러와 달라야 합니다.
+            en: $node has no configuration for resource2. Its device and port must differ from those of PostgreSQL's mirror.
+          command:
+            machine: $node
+            type: |-
+              cat > /etc/drbd.d/resource2.res <<END
+              resource resource2 {
+                device /dev/drbd3;
+                disk /dev/vdd;
+                meta-disk internal;
+                on node1.example.com { address 192.168.90.110:7790; node-id 0; }
+                on node2.example.com { address 192.168.90.120:7790; node-id 1; }
+                on node3.example.com { address 192.168.90.130:7790; node-id 2; }
+                connection-mesh { hosts node1.example.com node2.example.com node3.example.com; }
+              }
+              END
+        - goal: mirror
+          each: *members
+          when: "!('resource2' in machines.$node.drbd.options)"
+          nudge: {ko: $node에서 drbdadm status resource2를 확인합니다., en: Check drbdadm status resource2 on $node.}
+          diagnosis: {ko: 노드마다 메타데이터를 만들고 리소스를 올려야 합니다., en: 'Each node needs its own metadata, and must bring the resource up.'}
+          command: {machine: $node, type: echo no | drbdadm create-md resource2; drbdadm up resource2}
+        - goal: mirror
+          when: "['node1', 'node2', 'node3'].all(n, !('resource2' in machines[n].drbd.upToDate))"
+          nudge: &mirror-look {ko: drbdadm status resource2를 확인합니다., en: Check drbdadm status resource2.}
+          diagnosis: {ko: 유효한 사본이 아직 없습니다. 하나를 원본으로 정합니다., en: No copy counts as good yet. Make one the source.}
+          command: {machine: node1, type: drbdadm primary --force resource2}
+        - goal: mirror
+          nudge: *mirror-look
+          diagnosis: {ko: 노드끼리 연결되고 동기화가 끝나야 합니다., en: 'The nodes must connect, and finish synchronizing.'}
+          command: {machine: node1, type: timeout 300 drbdadm wait-sync resource2}
+        - goal: service
+          each: *members
+          when: "!('mariadb-server' in machines.$node.packages)"
+          nudge: {ko: $node에서 rpm -q mariadb-server를 실행합니다., en: Run rpm -q mariadb-server on $node.}
+          diagnosis: {ko: 서비스를 넘겨받을 노드마다 서버가 있어야 합니다., en: Every node that may take over needs the server.}
+          command: {machine: $node, type: dnf -y install mariadb-server}
+        - goal: service
+          when: size(resources('systemd:mariadb|service:mariadb|mariadb.service|heartbeat:mysql')) == 0
+          nudge: &status-look {ko: pcs status를 확인합니다., en: Check pcs status.}
+          diagnosis:
+            ko: MariaDB의 리소스가 아직 없습니다. 다른 서비스가 쓰지 않는 주소와 함께 새 그룹에 넣습니다.
+            en: MariaDB has no resource yet. Put it into a new group, with an address that no other service has.
+          command:
+            machine: node1
+            type: >-
+              pcs resource create db_vip IPaddr2 ip=192.168.90.210 --group mariadb;
+              pcs resource create db_server systemd:mariadb --group mariadb --wait
+        - goal: service
+          nudge: *status-look
+          diagnosis:
+            ko: MariaDB는 자기 가상 IP와 같은 그룹에서 실행되고, 그 주소로 연결을 받아야 합니다.
+            en: MariaDB must run in one group with its own virtual IP, and accept connections there.
+          command: {machine: node1, type: pcs status resources}
+        - goal: volume
+          when: "'/dev/sdg' in lvm('node1').unused"
+          nudge: {ko: node1에서 lsblk -f를 실행합니다., en: Run lsblk -f on node1.}
+          diagnosis:
+            ko: /dev/sdg가 아직 비어 있습니다. 볼륨을 만들고, mysql 사용자가 쓸 수 있게 한 뒤 다른 노드에도 알립니다.
+            en: /dev/sdg is still empty. Make the volume, let the user mysql write to it, and tell the other nodes of it.
+          command:
+            machine: node1
+            type: >-
+              vgcreate --setautoactivation n vg_db /dev/sdg && lvcreate -l 100%FREE -n lv_db vg_db && mkfs.xfs /dev/vg_db/lv_db
+              && mount /dev/vg_db/lv_db /mnt && chown mysql:mysql /mnt && chcon -t mysqld_db_t /mnt; umount /mnt; vgchange -an vg_db;
+              for n in node2 node3; do ssh $n lvmdevices --adddev /dev/sdg; done
+        - goal: volume
+          when: has(lvm('node1').vgs.vg_db) && size(resources('mariadb')) > 0 && size(resources('Filesystem directory=/var/lib/mysql')) == 0
+          nudge: *status-look
+          diagnosis:
+            ko: 클러스터가 아직 볼륨을 마운트하지 않습니다. 활성화와 마운트를 그룹에서 서버 앞에 넣습니다.
+            en: The cluster doesn't mount the volume yet. Put the activation and the mount before the server in its group.
+          command:
+            machine: node1
+            type: >-
+              pcs resource disable mariadb --wait;
+              pcs resource create db_lvm LVM-activate vgname=vg_db vg_access_mode=system_id --group mariadb --before db_server;
+              pcs resource create db_fs Filesystem device=/dev/vg_db/lv_db directory=/var/lib/mysql fstype=xfs --group mariadb --before db_server;
+              pcs resource enable mariadb --wait
+        - goal: volume
+          nudge: {ko: pcs resource group list를 확인합니다., en: Check pcs resource group list.}
+          diagnosis:
+            ko: 새 볼륨 그룹의 활성화, /var/lib/mysql 마운트, MariaDB의 순서로 시작해야 합니다.
+            en: The order must be the new volume group's activation, the mount on /var/lib/mysql, and then MariaDB.
+          command: {machine: node1, type: pcs resource group list}
+
+  - id: two-node
+    title: {ko: 2노드 클러스터, en: A cluster of two}
+    slides:
+      goals:
+        - id: reset
+          text: {ko: 노드에 웹 서버와 데이터베이스가 없습니다., en: The nodes are without web server and database.}
+          checks:
+            - &no-servers
+              each: *members
+              holds: "!['httpd', 'mariadb-server', 'postgresql-server'].exists(name, name in machines.$node.packages)"
+              otherwise: {ko: $node에 아직 웹 서버나 데이터베이스가 설치되어 있습니다., en: A web server or a database is still installed on $node.}
+        - id: pair
+          level: extended
+          latched: true
+          text: {ko: 두 노드의 클러스터에서 auto_tie_breaker를 켜 보았습니다., en: You have tried auto_tie_breaker in a cluster of two.}
+          checks:
+            - holds: size(machines.node1.cluster.nodes) == 2 && 'auto_tie_breaker' in machines.node1.cluster.quorumOptions
+              otherwise: {ko: auto_tie_breaker를 켠 2노드 클러스터가 실행 중이 아닙니다., en: No cluster of two runs with auto_tie_breaker.}
+        - *destroyed
+    exercise:
+      lab: two-node
+      anew: [cluster]
+      ends: all
+
+  - id: wordpress
+    title: {ko: '종합문제: 웹과 데이터베이스', en: 'Final exercise: web and database'}
+    slides:
+      subject: storage
+      goals:
+        - id: built
+          level: extended
+          latched: true
+          text: {ko: 세 노드에서 HAProxy를 동시에 실행했습니다., en: You have had all three nodes run HAProxy at once.}
+          settling: '!idle'
+          checks:
+            - each: *members
+              running: {resource: systemd:haproxy, on: $node}
+        - id: reset
+          text: {ko: 클러스터와 서비스가 없고 공유 디스크가 비어 있습니다., en: 'No cluster or service is left, and the shared disks are empty.'}
+          checks:
+            - *running
+            - *no-cluster
+            - *no-servers
+            - each: *members
+              holds: "['/dev/sdb', '/dev/sdc'].all(disk, disk in lvm('$node').unused)"
+              otherwise: {ko: $node에서 sdb나 sdc가 없거나 비어 있지 않습니다., en: 'On $node, sdb or sdc is missing, or not empty.'}
+    exercise:
+      lab: wordpress-2025
+      anew: [cluster]
+      ends: all
