@@ -71,6 +71,10 @@ export const PAGES_2025: Readonly<Record<string, readonly number[]>> = {
   'partprobe-option': [252],
   'indented-setting': [349],
   'inside-mount': [130, 309, 326],
+  'still-in-last-cluster': [162, 181, 195, 347],
+  'disk-of-repository-mirror': [266],
+  'nfs-in-volume-group': [266],
+  'addresses-of-both-sites': [330],
 
   // Lines that the 2025 edition kept from the first.
   'snapshot-create-as': [66],
@@ -81,6 +85,7 @@ export const PAGES_2025: Readonly<Record<string, readonly number[]>> = {
   node10: [207],
   'device-removed': [225],
   'foreign-wwn': [249],
+  'old-cluster-in-the-way': [356],
 };
 
 export const pagesOf = (id: string): readonly number[] => entryOf(PAGES_2025, id) ?? [];

@@ -155,6 +155,33 @@ node3# pcs resource config mysql_vip | grep ip=192.168.90.220`,
 node1# pcs cluster setup wordpress-srv node{1..3}.example.com`,
     raises: ['old-cluster-in-the-way'],
   },
+  {
+    start: 'after-volume-2025',
+    script: `node3# vgcreate ha_lvm_vg_sdc /dev/sdc
+node1# lvmdevices --adddev /dev/sdc
+node1# vgextend vg_ha_lvm /dev/sdc`,
+    raises: ['disk-of-repository-mirror'],
+  },
+  {
+    start: 'after-volume-2025',
+    script: `node1# pcs resource create nfs_daemon nfsserver --group ha_lvm_group
+node1# pcs resource create nfs_daemon nfsserver --group nfs_group`,
+    raises: ['nfs-in-volume-group'],
+  },
+  {
+    start: 'after-volume-2025',
+    script: `node1# pcs resource create httpd_vip IPaddr2 ip=192.168.90.210
+node1# pcs resource create tomcat_vip IPaddr2 ip=192.168.90.220
+node1# pcs resource create MariaDB_VIP IPaddr2 ip=192.168.90.210 cidr_netmask=24
+node1# pcs resource config MariaDB_VIP | grep ip=192.168.90.230`,
+    raises: ['addresses-of-both-sites'],
+  },
+  {
+    start: 'after-volume-2025',
+    script: `node1# pcs cluster setup first-cluster-nodes node{1,2}.example.com
+node1# pcs cluster setup first-cluster-nodes node{1,2}.example.com`,
+    raises: ['still-in-last-cluster'],
+  },
 ];
 
 /** The slides' commands, failing for reasons that are not the slides' fault. */
