@@ -4,6 +4,7 @@ import type { Entry } from '../../../course/schema';
 import { SHOP_LAB } from '../../../course/shop';
 import { type Activity, activitiesOf, type Summary, type Syllabus } from '../../../course/syllabus/model';
 import type { ActivityEntry } from '../../../course/syllabus/schema';
+import { isOtherEditionsCourse } from '../../../course/whole-course';
 import { TOPIC_IDS, TOPICS } from '../../../drills/topics';
 import { useMessages, useTranslate } from '../../messages';
 import { AddOwnLab } from './AddOwnLab';
@@ -36,7 +37,7 @@ export function AddActivity({ syllabus, day, edit, report }: Props) {
   const options = {
     chapter: byPart('chapter', (chapter) => [chapter]),
     lab: [
-      ...steppedLabs.map((lab) => option('lab', lab)),
+      ...steppedLabs.filter(({ id }) => !isOtherEditionsCourse(id, syllabus.slides)).map((lab) => option('lab', lab)),
       ...byPart('lab', (chapter) =>
         labsOf(chapter, syllabus.slides).flatMap((id) => labs.filter((lab) => lab.id === id)),
       ),

@@ -1,9 +1,9 @@
 import { lazy, Suspense } from 'react';
-import { WHOLE_COURSE } from '../../../course/whole-course';
 import { useMessages } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { NextStep } from '../next/NextStep';
 import { entryMessages } from '../stepped/entry-messages';
+import { useWholeCourseLink } from '../stepped/use-whole-course';
 import { SyllabusLink } from '../syllabus/SyllabusLink';
 import { useSyllabus } from '../syllabus/state';
 import { Experiment } from './Experiment';
@@ -29,6 +29,7 @@ export default function HomePage() {
 function Welcome() {
   const t = useMessages(homeMessages);
   const { link } = useMessages(entryMessages);
+  const wholeCourse = useWholeCourseLink();
   const shop = useShopMark();
   const isReturning = useIsReturning() || shop?.tiles !== undefined;
 
@@ -48,7 +49,7 @@ function Welcome() {
               {t.build}
             </a>
           )}
-          <a href={`#lab=${WHOLE_COURSE}`}>{link}</a>
+          <a href={wholeCourse}>{link}</a>
         </div>
       </div>
       <PanelBoundary>

@@ -161,6 +161,7 @@ test('a step’s exercise completes its separate lab, and its slides don’t', (
 
   expect(doneAfter('whole-course--nfs')).toEqual(['lab:nfs-vdo']);
   expect(doneAfter('whole-course--nfs--slides')).toEqual([]);
+  expect(doneAfter('whole-course-2025--acl')).toEqual(['lab:acl']);
 });
 
 test('no two endings share a task, and one that returns to the shop repeats none from the path', () => {
