@@ -176,6 +176,7 @@ export class Engine implements EngineContext {
       (lab, goals) => this.#latchGoals(lab.id, goals),
       () => this.persistence.checkpoints.all,
       () => !isUntouched(this.timeline.log.branch, 0),
+      () => this.persistence.exam,
     );
     this.startWorlds = new StartWorlds(
       { ...options, onProgress: (done, of) => emit({ kind: 'setup.progress', done, of }) },

@@ -184,8 +184,8 @@ export interface LabPort {
   gradeQuickly?(world: World, pause?: Pause): Promise<readonly Verdict[]>;
   /** Which of some goals a copy of the world meets when it is left alone, if need be with its faults cleared. */
   goalsMetInTime?(world: World, goals: readonly string[], pause?: Pause): Promise<readonly string[]>;
-  /** One step of the hint that fits the world. A null `goal` means the first unmet one. */
-  hint(world: World, goal: string | null, step: number): Promise<Hint | null>;
+  /** One step of the hint that fits the world. A null `goal` means the first unmet one, or else a trial that has `failed`. */
+  hint(world: World, goal: string | null, step: number, failed?: readonly string[]): Promise<Hint | null>;
   /** The latched goals that this world meets, among those that need no probe. */
   latchedGoalsMet(world: World): readonly string[];
   /** The same, with those that need a probe but no trial. */

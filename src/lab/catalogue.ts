@@ -66,8 +66,8 @@ export class LoadedLab {
   grade(world: World, pause?: Pause): Promise<Verdict[]> {
     return grade(this.variantFor(world), world, pause);
   }
-  hint(world: World, goal: string | null, step: number): Promise<Hint | null> {
-    return hintFor(this.variantFor(world), world, goal, step);
+  hint(world: World, goal: string | null, step: number, failed?: readonly string[]): Promise<Hint | null> {
+    return hintFor(this.variantFor(world), world, goal, step, failed);
   }
   exam(world: World, progress?: ExamProgress): Promise<ExamResult> {
     return runExam(this.variantFor(world), world, progress);

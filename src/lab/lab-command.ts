@@ -260,7 +260,8 @@ async function answer(process: Process, host: LabHost, goal: string): Promise<nu
 
 async function hint(process: Process, host: LabHost, goal: string | undefined): Promise<number> {
   const { language } = host;
-  if (goal !== undefined && !host.open?.goals.some((each) => each.id === goal)) {
+  const { goals, trials = [] } = displayOf(host, process.world);
+  if (goal !== undefined && ![...goals, ...trials].some((each) => each.id === goal)) {
     return fail(process, `${messages.unknownGoal[language]}${goal}\n`, 1);
   }
   // After the finish, “no hint is needed” would give a verdict away.

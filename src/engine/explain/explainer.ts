@@ -6,6 +6,7 @@ import { withoutRepair } from '../../explain/without-repair';
 import type { Lab } from '../../lab/format/model';
 import { sittingOf } from '../../lab/format/sitting-key';
 import { isResultSubject, TEST_HINTS, WORK_HINTS } from '../../lab/grading/hint';
+import { waitAdvice } from '../../lab/grading/hint-to-wait';
 import { withoutSessions } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
@@ -98,6 +99,12 @@ export class Explainer implements ExplainerPort {
     if (world.lab?.handedIn && !isResultSubject(wanted)) return labSession.hint(world, wanted, step);
 
     const { subject: goal, question } = asked;
+    // A card would tell of the cluster as it will be, which the student doesn't see yet.
+    if (lab.hasHints && !isResultSubject(goal) && (await waitAdvice(lab, world, goal))) {
+      if (this.#search && this.#search.ladder === this.#ladders.get(goal)) this.cancel();
+      this.#ladders.delete(goal);
+      return labSession.hint(world, goal, step);
+    }
     this.#forgetOutdated();
     if (world.lab?.handedIn) await this.#restore(lab);
 

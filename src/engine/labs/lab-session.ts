@@ -51,6 +51,7 @@ export class LabSession {
   readonly #trials = new GoalTrials(() => this.#updateTicks());
   readonly #undoSteps: () => readonly Checkpoint[];
   readonly #isResumed: () => boolean;
+  readonly #latestExam: () => ExamResult | null;
   #ticks: Ticks | undefined;
   #ticksUpdated: Promise<void> | undefined;
   readonly #requested = new Map<string, RequestedHint>();
@@ -77,6 +78,7 @@ export class LabSession {
     latch: (lab: LabPort, goals: readonly string[]) => void,
     undoSteps: () => readonly Checkpoint[] = () => [],
     isResumed = () => false,
+    latestExam: () => ExamResult | null = () => null,
   ) {
     this.catalogue = catalogue;
     this.#wallClock = wallClock;
@@ -84,6 +86,7 @@ export class LabSession {
     this.#latch = latch;
     this.#undoSteps = undoSteps;
     this.#isResumed = isResumed;
+    this.#latestExam = latestExam;
   }
 
   get lab(): LabPort | null {
@@ -227,9 +230,9 @@ export class LabSession {
 
   async hint(world: World, goal: string | null, step: number): Promise<Hint | null> {
     const lab = this.#lab;
-    const hint = (await lab?.hint(world, goal, step)) ?? null;
+    const hint = lab && (await this.#hintOf(lab, world, goal, step));
     if (lab && hint) {
-      this.#requested.set(hint.goal, { steps: hint.step + 1, command: await commandOf(lab, world, hint) });
+      this.#requested.set(hint.goal, { steps: hint.step + 1, command: await this.#commandOf(lab, world, hint) });
       await this.#refreshHints(lab, world);
       this.#changed();
     }
@@ -353,14 +356,25 @@ export class LabSession {
       );
   }
 
+  #hintOf(lab: LabPort, world: World, goal: string | null, step: number): Promise<Hint | null> {
+    const failed = this.#latestExam()?.faults.flatMap(({ id, verdict }) => (verdict === 'passed' ? [] : id));
+    return lab.hint(world, goal, step, failed);
+  }
+
+  /** The command in a hint's last step, which identifies the hint. */
+  async #commandOf(lab: LabPort, world: World, { goal, steps }: Hint): Promise<string> {
+    const last = await this.#hintOf(lab, world, goal, steps - 1);
+    return last?.type ? `${last.type.machine} ${last.type.text}` : '';
+  }
+
   /**
    * Recomputes the requested hints for `world`. A hint that now leads to another command restarts at its first step.
    */
   async #refreshHints(lab: LabPort, world: World): Promise<void> {
     const hints: Hint[] = [];
     for (const goal of [...this.#requested.keys()]) {
-      const first = await lab.hint(world, goal, 0);
-      const command = first && (await commandOf(lab, world, first));
+      const first = await this.#hintOf(lab, world, goal, 0);
+      const command = first && (await this.#commandOf(lab, world, first));
       // Read after the awaits: the user may have requested another step meanwhile.
       const requested = this.#requested.get(goal);
       if (this.#lab !== lab) return;
@@ -372,7 +386,7 @@ export class LabSession {
       this.#requested.set(goal, { steps, command });
       hints.push(first);
       for (let step = 1; step < steps; step++) {
-        const next = await lab.hint(world, goal, step);
+        const next = await this.#hintOf(lab, world, goal, step);
         if (next) hints.push(next);
       }
     }
@@ -407,10 +421,4 @@ export class LabSession {
     this.forgetHints();
     this.forgetVerdicts();
   }
-}
-
-/** The command in a hint's last step, which identifies the hint. */
-async function commandOf(lab: LabPort, world: World, { goal, steps }: Hint): Promise<string> {
-  const last = await lab.hint(world, goal, steps - 1);
-  return last?.type ? `${last.type.machine} ${last.type.text}` : '';
 }

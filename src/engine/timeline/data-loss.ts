@@ -37,7 +37,8 @@ function destructiveLineOf(step: Step): HistoryEntry | undefined {
   );
   if (!line || !isLine(only, line) || others.length > 0) return undefined;
 
-  const cautions = cautionsOf({ machine: line.machine, before: checkpoint.world, after, settled: after });
+  const worlds = { machine: line.machine, before: checkpoint.world, after, settled: after };
+  const cautions = cautionsOf(worlds, { kind: 'result', end: after });
   return cautions.some(({ id }) => DESTRUCTIVE.includes(id)) ? only : undefined;
 }
 

@@ -10,7 +10,7 @@ export function cautionsByLine(replay: Replay, end: World, kind: Occasion['kind'
     active.map((played, at) => {
       const { line, started, after } = played;
       const step = { machine: line.machine, before: started, after, settled: active[at + 1]?.started ?? end };
-      return [played, cautionsOf(step, kind === 'procedure' ? { kind } : { kind, end })];
+      return [played, cautionsOf(step, { kind, end })];
     }),
   );
 }

@@ -1,5 +1,5 @@
 /**
- * Finds the lines that failed or were undone. That the lab passes without a line is no reason to leave it out: the grader
+ * Finds the lines that failed, only looked or were undone. That the lab passes without a line is no reason to leave it out: the grader
  * doesn't need an `umount` or a standby, but a real cluster does.
  */
 import { type Effect, effectsBetween, principal } from '../../lab/effects';
@@ -9,9 +9,8 @@ import { isAnswer, isCommand, isWait, type Line } from '../work/line';
 import type { PlayedLine, Replay } from '../work/replay';
 import type { Place } from './placement';
 
-/** They tell nothing about the machines. */
-const READS_MANUAL = /^(man|help|info|apropos) |\s--help\b/;
-const TIDIES_SCREEN = /^(clear|reset)$/;
+/** They change nothing, but the next line depends on them. */
+const WAITS = /\b(sleep|wait|until)\b/;
 
 /** Facts that many unrelated lines change in passing. */
 const BOOKKEEPING = /^(saveconfig|file \/var\/log\/|file \/etc\/target\/)/;
@@ -39,33 +38,30 @@ export function changesOf(replay: Replay): Change[] {
 
 const isSameCommand = (one: Line, other: Line) => one.machine === other.machine && one.command === other.command;
 
-function hasFailed(played: PlayedLine, later: readonly PlayedLine[], place?: Place): boolean {
-  const { line, status, stderr, hasEffect } = played;
-  if (played.isSkipped) return true;
+/** A failure that the lab's text provokes is a step, unless the text only quotes its error or a retry succeeds. */
+function hasFailed({ line, status }: PlayedLine, later: readonly PlayedLine[], place?: Place): boolean {
   if (status === 0) return false;
-
-  // A check such as `findmnt` or `xfs_repair -n` answers with its exit status.
-  if (!hasEffect && stderr === '' && !line.keys && !later[0]?.isSkipped) return false;
   if (!place?.isTaught || place.block?.showsError) return true;
   return later.some((retry) => retry.status === 0 && isSameCommand(retry.line, line));
 }
 
-function isRepeatedCheck({ line, hasEffect }: PlayedLine, later: readonly PlayedLine[]): boolean {
-  const next = later.find((each) => !isWait(each.line) && (each.hasEffect || isSameCommand(each.line, line)));
-  const isInChain = line.needsPrevious || later[0]?.line.needsPrevious;
-  return !hasEffect && !isInChain && next?.hasEffect === false && next.status === 0;
+function isIdle({ line, status, stdout, stderr }: PlayedLine, later: readonly PlayedLine[]): boolean {
+  if (status !== 0) return true;
+
+  const end = later.findIndex((each) => !each.line.needsPrevious);
+  const isCondition = later.slice(0, end < 0 ? undefined : end).some(({ hasEffect }) => hasEffect);
+  // A silent line, such as `sync` or `partprobe`, is no look, and may matter on real machines.
+  return !isCondition && !WAITS.test(line.command) && stdout + stderr !== '';
 }
 
-/** The lines that failed, that only read a manual or clear the screen, or that check what the next line checks again. */
+/** The lines that failed or only looked. */
 export function fruitlessLines({ played }: Replay, places: readonly Place[]): Line[] {
   return played.flatMap((each, at) => {
     const { line, hasEffect } = each;
     if (!isCommand(line) || isWait(line) || isAnswer(line)) return [];
 
     const later = played.slice(at + 1);
-    const isAside = READS_MANUAL.test(line.command) || TIDIES_SCREEN.test(line.command);
-    const isIdle = !hasEffect && (isAside || isRepeatedCheck(each, later));
-    return isIdle || hasFailed(each, later, places[at]) ? line : [];
+    return (hasEffect ? hasFailed(each, later, places[at]) : isIdle(each, later)) ? line : [];
   });
 }
 

@@ -66,7 +66,7 @@ async function sectionsOf(replay: Replay, steps: readonly GuideStep[], pause?: P
   // A staged lab leaves the design to the student, so its solutions are no measure of what is needed.
   const isOwnDesign = stagedIn(replay.lab.exam).length > 0;
   const others = isOwnDesign ? undefined : await compareWithLab(replay, replay.start, end, pause);
-  const lineCautions = cautionsByLine(replay, end, 'procedure');
+  const lineCautions = cautionsByLine(replay, end, 'result');
   const changes = changesOf(replay);
   const places = placesOf(replay.lines, steps);
   const sections = steps.map(({ title, cautions }) => ({ title, cautions, entries: [] as Entry[] }));
@@ -100,7 +100,7 @@ async function judged(replay: Replay, steps: readonly GuideStep[], pause?: Pause
   return { sections: await sectionsOf(replay, steps, pause), unmetGoals, ...tried };
 }
 
-/** The student's work as a procedure, without what failed or was undone. Throws MistakeError if the lines do too much work. */
+/** The student's work as a procedure, without what failed, only looked or was undone. Throws MistakeError if the lines do too much work. */
 export async function runbookOf(lab: Lab, work: Work, language: Language, pause?: Pause): Promise<Runbook> {
   const steps = guideSteps(lab.text[language], work.start);
   const whole = await Replay.of(lab, { ...work, lines: work.lines.flatMap(withPauseAsWait) }, pause);

@@ -5,6 +5,7 @@ import type { World } from '../../world/world';
 import type { Trial } from '../format/model';
 import { type Lab, readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
+import { adviceFor } from './advice';
 import { runExam } from './exam';
 import { hintFor, LAST_HINT_STEP } from './hints';
 import { runTrial } from './trial';
@@ -123,7 +124,7 @@ test('a hint says to wait while its machine is about to go down', async () => {
       .replace("'printf a > /a'", "'sleep 30; printf a > /a'"),
   });
   const advice = async (commands: string) =>
-    (await hintFor(slow, await after(`hostnamectl set-hostname a; ${commands}`), 'file', LAST_HINT_STEP))?.type;
+    (await adviceFor(slow, await after(`hostnamectl set-hostname a; ${commands}`), 'file'))?.command;
   expect(await advice('true')).toMatchObject({ machine: 'node1', text: 'sleep 30; printf a > /a' });
   expect(await advice('systemd-run --on-active=10 --timer-property=AccuracySec=1s reboot')).toMatchObject({
     machine: 'node2',

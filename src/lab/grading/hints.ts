@@ -41,7 +41,8 @@ export async function hintFor(
 /** The next hint for a goal, or for a trial or promise that has failed. Its command was tried in a copy. */
 export async function nextHint(lab: Lab, world: World, id: string): Promise<Advice | null> {
   if (world.lab?.handedIn || !lab.hasHints) return null;
-  if ((await isOpen(lab, world, id)) || lab.exam.some((trial) => trial.id === id)) return latestAdvice(lab, world, id);
+  if ((await isOpen(lab, world, id)) || lab.exam.some((trial) => trial.id === id))
+    return (await (await import('./hint-to-wait')).waitAdvice(lab, world, id)) ?? latestAdvice(lab, world, id);
 
   const isLatent = lab.goals.some((goal) => goal.id === id && goal.latent);
   return isLatent ? (await import('./advice')).latentAdvice(lab, world, id) : null;

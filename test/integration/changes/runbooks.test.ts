@@ -16,7 +16,7 @@ async function textOf(id: string, script: string, edit = (line: Line) => line): 
 
 const markedIn = (text: string) => [...text.matchAll(/^# OTHER CHANGE.*\n(?:#.*\n)*(.*)/gm)].map(([, line]) => line);
 
-test('a write to an unrelated disk is marked, and so is a time without fencing', RELEASE_ONLY, async () => {
+test('a write to an unrelated disk is marked, and fencing that is enabled again is not', RELEASE_ONLY, async () => {
   const backup = 'node3# cp /etc/lvm/lvm.conf /root/lvm.conf.bak';
   const write = 'node3# dd if=/dev/zero of=/dev/sdd bs=1M count=10';
   const text = await textOf(
@@ -31,7 +31,7 @@ node3# pcs property set stonith-enabled=true`,
 
   expect(markedIn(text)).toEqual([backup, write]);
   expect(text).toMatch(/# CAUTION: A direct write to \/dev\/sdd .*\nnode3# dd /);
-  expect(text).toMatch(/# CAUTION: While fencing is disabled.*\nnode3# pcs property set stonith-enabled=false/);
+  expect(text).not.toContain('While fencing is disabled');
 });
 
 test('wider permissions are marked, and an answer that was typed key by key is one word', async () => {
@@ -46,7 +46,7 @@ node1# chmod -R 777 /var/log/pacemaker`,
   );
 
   expect(markedIn(text)).toEqual(['node1# chmod -R 777 /var/log/pacemaker']);
-  expect(text).toMatch(/You typed: "yes"\n# CAUTION: .*stopped on every node.*\nnode1# pcs cluster destroy/);
+  expect(text).toMatch(/You typed: "yes"\nnode1# pcs cluster destroy/);
 });
 
 test('a backup and maintenance mode stay, and a failed command on the wrong disk goes', RELEASE_ONLY, async () => {

@@ -85,7 +85,7 @@ async function textOf(id: string, edit = (script: string) => script): Promise<st
 const shortened = async (id: string, edit: (script: string) => string) =>
   parseScript(await textOf(id, edit)).map(({ machine, command }) => `${machine}# ${command}`);
 
-test('checks, precautions and cautions stay, although the grader needs none of them', async () => {
+test('precautions and cautions stay, although the grader needs none of them, and checks go', async () => {
   const checks = `node1# pcs resource disable orders --wait
 node2# findmnt /srv/orders
 node1# xfs_repair -n /dev/disk/by-path/*-lun-0
@@ -97,8 +97,8 @@ node1# pcs property set maintenance-mode=false
 `;
   const text = await textOf('torn-disk', (script) => checks + script + ownPrecaution);
 
-  expect(text).toMatch(/=== 2\. Try a repair ===.*copy the disk first.*xfs_repair -n.*=== 3\. .*# sync/s);
-  expect(text).toContain('node2# findmnt /srv/orders');
+  expect(text).toMatch(/=== 2\. Try a repair ===.*copy the disk first.*=== 3\. .*# sync/s);
+  expect(text).not.toMatch(/^node\d# (findmnt|xfs_repair -n)/m);
   expect(text).toContain(ownPrecaution);
 });
 
@@ -122,10 +122,12 @@ node4# targetcli saveconfig
   expect(text).toMatch(/# A later line reverses.*\nnode4# systemctl stop chronyd/);
 });
 
-test('clearing the screen is no step', async () => {
-  const lines = await shortened('tie-breaker', (script) => `node1# clear\nnode1# lsblk\n${script}`);
+test('a line that only looks is no step, unless a change depends on it', async () => {
+  const kept = ['node1# sleep 5', 'node1# ls /etc/hosts && touch /root/seen'];
+  const typed = ['node1# clear', 'node1# lsblk', 'node1# pcs status', 'node1# grep none /etc/hosts', ...kept];
+  const lines = await shortened('tie-breaker', (script) => `${typed.join('\n')}\n${script}`);
 
-  expect(lines[0]).toBe('node1# lsblk');
+  expect(lines.slice(0, 2)).toEqual(kept);
 });
 
 test('a design of your own is not compared with the solutions', RELEASE_ONLY, async () => {
@@ -138,18 +140,20 @@ test('a design of your own is not compared with the solutions', RELEASE_ONLY, as
   expect(text).not.toContain('OTHER CHANGE');
 });
 
-test('stopping the whole cluster has a caution', async () => {
-  expect(await textOf('tie-breaker')).toMatch(/# CAUTION.*stopped on every node.*\nnode1# pcs cluster stop --all/);
+test('a caution stands above its line, and only if it still holds at the end', async () => {
+  const lines =
+    'node1# pcs acl enable\nnode1# pcs property set no-quorum-policy=ignore\nnode1# touch /root/done\nnode1# pcs property set no-quorum-policy=stop\n';
+  const text = await textOf('tie-breaker', (script) => lines + script);
+
+  expect(text).toMatch(/# CAUTION: ACLs protect only .*\nnode1# pcs acl enable/);
+  expect(text).toContain('node1# pcs property set no-quorum-policy=ignore');
+  expect(text).not.toContain('With no-quorum-policy=ignore');
 });
 
 test('formatting has a caution, and reading a new partition table has none', RELEASE_ONLY, async () => {
   const formatting = [...(await textOf('lvm')).matchAll(/Formatting destroys.*\n\w+# (\S+)/g)];
 
   expect(formatting.map(([, program]) => program)).toEqual(['vgcreate', 'mkfs.xfs']);
-});
-
-test("an exam's restart is not put down to the last line", RELEASE_ONLY, async () => {
-  expect(await textOf('mock-exam')).not.toContain('lost power');
 });
 
 test('a reboot still depends on the standby before it', RELEASE_ONLY, async () => {
@@ -159,7 +163,7 @@ test('a reboot still depends on the standby before it', RELEASE_ONLY, async () =
 test('the line that causes a split brain is marked, and a wait stays a wait', RELEASE_ONLY, async () => {
   const text = await textOf('guest-twice');
 
-  expect(text).toMatch(/# EXPERIMENT.*\n# CAUTION.*several machines used .*shop.*\nnode1# iptables -I/);
+  expect(text).toMatch(/# EXPERIMENT.*\nnode1# iptables -I/);
   expect(text).toContain('node1# crm_resource --wait\nnode1# qemu-img');
 });
 
@@ -227,7 +231,6 @@ test('the runbook of a session has what was typed and saved, and says what it do
   expect(runbook?.passes).toBe(false);
   expect(runbook?.text).toContain('# Not reached: node1, node2 and node3 form one cluster');
   expect(parseScript(runbook?.text ?? '').map(({ command }) => command)).toEqual([
-    'lsblk',
     'cd /etc; touch hello',
     expect.stringContaining("cat > /root/note <<'END'\nhello\nEND"),
   ]);

@@ -15,7 +15,6 @@ import { nameIn, resourceIn } from '../fact';
 import { effectsBetween, factOf } from '../facts';
 import { permissiveParts, unprotectedMirrors, withFenceDevices } from './conditions';
 import { fencedOverClusterNetwork } from './fence-network';
-import { machinesWith } from './incidents';
 import type { Step } from './step';
 
 const devicesIn = (world: World, machine: string) => entryOf(world.machines, machine)?.devices ?? {};
@@ -74,7 +73,9 @@ export function lostFenceDevices(step: Step): string[] {
 
 /** Each machine before and after a step. One that has restarted has lost what it ran, whatever the step meant to do. */
 function machinePairs(step: Step): { earlier: Machine; later: Machine; hasRestarted: boolean }[] {
-  const restarted = machinesWith('power.shutdown', 'power.off', 'power.on')(step);
+  const restarted = step.settled.history.flatMap(({ id, kind, machine }) =>
+    id >= step.before.sequence && /^power\.(shutdown|off|on)$/.test(kind) ? [machine] : [],
+  );
 
   return Object.values(step.after.machines).flatMap((later) => {
     const earlier = entryOf(step.before.machines, later.name);

@@ -7,7 +7,6 @@ import { rawWrites } from '../lasting/disks';
 import * as acts from './acts';
 import * as conditions from './conditions';
 import { fencedOverClusterNetwork } from './fence-network';
-import * as incidents from './incidents';
 import { type CautionId, messages } from './messages';
 import type { Step } from './step';
 
@@ -23,8 +22,8 @@ interface Entry {
   standsIn?(world: World): readonly string[];
   /** Only the end of the work tells whether it applies. */
   readonly needsEnd?: true;
-  /** `repair`: it is a risk only on a cluster in production. `procedure`: it matters only to somebody who repeats the step. */
-  readonly onlyIn?: 'repair' | 'procedure';
+  /** It is a risk only on a cluster in production. */
+  readonly onlyIn?: 'repair';
 }
 
 function condition(find: (world: World) => string[]): Entry {
@@ -34,8 +33,6 @@ function condition(find: (world: World) => string[]): Entry {
     causedBy: ({ before, after }) => standsIn(after).filter((name) => !standsIn(before).includes(name)),
   };
 }
-
-const passing = (causedBy: Entry['causedBy']): Entry => ({ causedBy, onlyIn: 'procedure' });
 
 const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   fencingDisabled: condition(conditions.withoutFencing),
@@ -63,16 +60,6 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   fenceDeviceLost: { causedBy: acts.lostFenceDevices, onlyIn: 'repair' },
   resourceDeleted: { causedBy: acts.deletedResources, onlyIn: 'repair' },
   resourceDisabled: { causedBy: acts.disabledResources, onlyIn: 'repair' },
-  filterChanged: passing(incidents.changedFilters),
-  clusterStopped: passing(incidents.stoppedTogether),
-  powerLost: passing(incidents.powerLosses),
-  halted: passing(incidents.machinesWith('power.crash', 'power.paused')),
-  unplugged: passing(incidents.machinesWith('link.unplugged')),
-  fenced: passing(incidents.fencedNodes),
-  resourceFailed: passing(incidents.failedResources),
-  splitBrain: passing(incidents.machinesWith('danger.two-partitions')),
-  usedTwice: passing(incidents.usedTwice),
-  damaged: passing(incidents.damagedData),
 };
 
 /** The conditions that make a cluster weaker, and that no rule of the review tells apart. */
@@ -86,19 +73,20 @@ const WEAKENING: readonly CautionId[] = [
 ];
 
 /**
- * What the cautions are for. A `result` has those that are still true at the end of the work. A `procedure` is to be repeated,
- * so it has all. A `repair` stands for work on a cluster in production, where a risk counts even if it was taken back.
+ * What the cautions are for. A `result` has those that are still true at the end of the work.
+ * A `repair` stands for work on a cluster in production, where a risk counts even if it was taken back.
  */
-export type Occasion = { readonly kind: 'procedure' } | { readonly kind: 'result' | 'repair'; readonly end: World };
+export interface Occasion {
+  readonly kind: 'result' | 'repair';
+  readonly end: World;
+}
 
-export function cautionsOf(step: Step, occasion: Occasion = { kind: 'procedure' }): Caution[] {
-  const end = 'end' in occasion ? occasion.end : undefined;
-
+export function cautionsOf(step: Step, { kind, end }: Occasion): Caution[] {
   return (Object.keys(CATALOGUE) as CautionId[]).flatMap((id) => {
-    const { causedBy, standsIn, needsEnd, onlyIn = occasion.kind } = CATALOGUE[id];
-    if (onlyIn !== occasion.kind || (needsEnd && !end)) return [];
+    const { causedBy, standsIn, needsEnd, onlyIn = kind } = CATALOGUE[id];
+    if (onlyIn !== kind) return [];
 
-    const mustStand = end && standsIn && (needsEnd || occasion.kind === 'result');
+    const mustStand = standsIn && (needsEnd || kind === 'result');
     const names = causedBy(step).filter((name) => !mustStand || standsIn(end).includes(name));
     return names.length > 0 ? { id, names } : [];
   });

@@ -48,16 +48,6 @@ const en = {
     `Deleting ${resources} also deletes the configuration and constraints. Back up the cluster's configuration first.`,
   resourceDisabled: (resources: string) =>
     `Disabling ${resources} interrupts the service. In production it needs an announced maintenance window.`,
-  filterChanged: (machines: string) => `In the lab, the packet filter of ${machines} changed.`,
-  clusterStopped: () => 'In the lab, the cluster stopped on every node, and all its services with it.',
-  powerLost: (machines: string) => `In the lab, ${machines} lost power.`,
-  halted: (machines: string) => `In the lab, ${machines} stopped running.`,
-  unplugged: (machines: string) => `In the lab, ${machines} lost a link.`,
-  fenced: (nodes: string) => `In the lab, the cluster fenced ${nodes}.`,
-  resourceFailed: (resources: string) => `In the lab, ${resources} failed.`,
-  splitBrain: () => 'In the lab, two partitions of the cluster had quorum.',
-  usedTwice: (things: string) => `In the lab, several machines used ${things} at once.`,
-  damaged: (things: string) => `In the lab, the data of ${things} was damaged.`,
 };
 
 const ko: typeof en = {
@@ -107,16 +97,6 @@ const ko: typeof en = {
     `${resources} 리소스를 삭제하면 설정과 제약 조건도 함께 지워집니다. 먼저 클러스터 설정을 백업하십시오.`,
   resourceDisabled: (resources) =>
     `${resources} 리소스를 비활성화하면 서비스가 중단됩니다. 운영 환경에서는 작업 시간을 미리 알려야 합니다.`,
-  filterChanged: (machines) => `실습에서는 ${machines}의 패킷 필터가 바뀌었습니다.`,
-  clusterStopped: () => '실습에서는 모든 노드에서 클러스터와 서비스가 중지되었습니다.',
-  powerLost: (machines) => `실습에서는 ${machines}의 전원이 차단되었습니다.`,
-  halted: (machines) => `실습에서는 ${machines}의 동작이 멈췄습니다.`,
-  unplugged: (machines) => `실습에서는 ${machines}의 링크가 끊겼습니다.`,
-  fenced: (nodes) => `실습에서는 ${nodes} 노드가 펜싱되었습니다.`,
-  resourceFailed: (resources) => `실습에서는 ${resources} 리소스가 실패했습니다.`,
-  splitBrain: () => '실습에서는 클러스터의 두 파티션이 모두 쿼럼을 가졌습니다.',
-  usedTwice: (things) => `실습에서는 여러 머신이 같은 대상(${things})을 동시에 사용했습니다.`,
-  damaged: (things) => `실습에서는 ${things}의 데이터가 손상되었습니다.`,
 };
 
 export type CautionId = keyof typeof en;
