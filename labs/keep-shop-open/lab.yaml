@@ -251,6 +251,11 @@ hints:
     nudge: {ko: 클러스터는 웹 서버를 얼마나 자주 검사합니까?, en: How often does the cluster check the web server?}
     diagnosis: {ko: 장애는 다음 모니터에서야 발견됩니다. 주기를 줄입니다., en: A failure is found only by the next monitor. Shorten its interval.}
     command: {machine: node1, type: pcs resource update resource(apache|httpd) op monitor interval=10s}
+  - goal: [web-crash, web-hang, db-crash]
+    when: property('maintenance-mode') == 'true'
+    nudge: {ko: pcs status의 리소스 옆에 무엇이 적혀 있습니까?, en: What does pcs status say beside the resources?}
+    diagnosis: {ko: 유지 보수 모드에서는 클러스터가 아무것도 감시하거나 재시작하지 않습니다., en: 'In maintenance mode, the cluster neither watches nor restarts anything.'}
+    command: {machine: node1, type: pcs property set maintenance-mode=false}
   - goal: web-crash
     nudge: &replay {ko: 타일을 눌러 장애를 다시 봅니다. 어디서부터 잘못됩니까?, en: Press the tile to watch it again. What goes wrong first?}
     diagnosis: &by-hand {ko: 같은 장애를 직접 일으키고 클러스터의 상태를 읽어 봅니다. 끝나면 실행 취소할 수 있습니다., en: "Cause the same failure yourself, and read the cluster's status. You can undo it afterwards."}
@@ -338,6 +343,11 @@ hints:
     nudge: {ko: Apache가 멀쩡해도 쇼핑몰은 닫힐 수 있습니다. 데이터베이스는 누가 감시합니까?, en: The shop can close while Apache is fine. Who watches the database?}
     diagnosis: *db-how
     command: *create-db
+  - goal: db-crash
+    when: "size(resources('postgresql|pgsql')) > 0 && !operations('postgresql|pgsql').exists(op, op.name == 'monitor' && seconds(op.interval) <= 60)"
+    nudge: {ko: 클러스터는 데이터베이스를 얼마나 자주 검사합니까?, en: How often does the cluster check the database?}
+    diagnosis: {ko: 데이터베이스가 종료되어도 다음 모니터까지는 아무도 모릅니다. 간격을 줄입니다., en: Nobody knows that the database has died until its next monitor. Shorten the interval.}
+    command: {machine: node1, type: pcs resource update resource(postgresql|pgsql) op monitor interval=10s}
   - {goal: db-crash, nudge: *replay, diagnosis: *by-hand, command: *status}
 
   # What every design needs for a power cut.

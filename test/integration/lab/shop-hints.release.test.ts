@@ -72,6 +72,15 @@ test.each([
   expect(await failedDisasters(world, [disaster])).toEqual([]);
 });
 
+test.each([
+  ['pcs resource update db op monitor interval=600s', 'db-crash', /^pcs resource update db op monitor interval=10s$/],
+  ['pcs property set maintenance-mode=true', 'web-crash', /maintenance-mode=false/],
+])('after “%s”, the hint is about the broken tile %s', async (change, tile, command) => {
+  const world = await built(`${ONE_SERVER}node1# ${change}; sleep 30`);
+
+  expect((await hintFor(lab, world, tile, LAST_HINT_STEP))?.type?.text).toMatch(command);
+});
+
 const MIRROR_FILE = `node1-2# dnf -qy install elrepo-release; dnf -qy install kmod-drbd9x drbd9x-utils
 node1-2# echo 'resource vault { device /dev/drbd1; disk /dev/sdb; meta-disk internal; on node1 { address 10.1.0.11:7790; } on node2 { address 10.1.0.12:7790; } }' > /etc/drbd.d/vault.res`;
 
