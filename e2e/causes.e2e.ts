@@ -29,19 +29,21 @@ test('the hints name the line with the slip, and their command meets the goal', 
   await expect(pane.locator('.hints')).toContainText('lvm systemid');
 
   await test.step('the search can be cancelled, and the terminal answers meanwhile', async () => {
-    await pane.getByRole('button', { name: 'More help' }).click();
+    await pane.getByRole('button', { name: 'Next hint' }).click();
     await pane.getByRole('button', { name: 'Cancel' }).click();
     await expect(pane.locator('.hints li')).toHaveCount(1);
-    await pane.getByRole('button', { name: 'More help' }).click();
+    await pane.getByRole('button', { name: 'Next hint' }).click();
     await student.focusTerminal('node2');
     expect(await student.type('hostname -s', 'node2')).toContain('node2');
   });
 
   await expect(pane.locator('[data-student-line] mark')).toContainText('unmae', { timeout: 120_000 });
   await expect(pane.locator('[data-repair]')).toHaveCount(0);
-  await pane.getByRole('button', { name: 'See it yourself' }).click();
   await pane.getByRole('button', { name: 'Show my line in the terminal' }).click();
-  await pane.getByRole('button', { name: 'Show the next hint' }).click();
+  await pane.getByRole('button', { name: 'Next hint' }).click();
+  await expect(pane.locator('[data-repair="idea"]')).toBeVisible({ timeout: 120_000 });
+  await expect(pane.locator('[data-repair] .command')).toHaveCount(0);
+  await pane.getByRole('button', { name: 'Next hint' }).click();
   await expect(pane.locator('[data-repair]')).toContainText('uname', { timeout: 120_000 });
   await page.screenshot({ path: testInfo.outputPath('ladder.png') });
   expect(await accessibilityProblems(page)).toEqual([]);

@@ -6,8 +6,16 @@ import { InlineCode } from '../ui/InlineCode';
 import styles from './cause-card.module.css';
 import { cardMessages } from './messages';
 
-/** One cause: what was seen, the idea behind it, and the student's line with the wrong word marked. The children are its actions. */
-export function CauseCard({ card, children }: { card: Card; children?: ReactNode }) {
+interface Props {
+  readonly card: Card;
+  /** The command that shows what was seen. */
+  readonly look?: ReactNode;
+  /** Its actions. */
+  readonly children?: ReactNode;
+}
+
+/** One cause: what was seen, the idea behind it, and the student's line with the wrong word marked. */
+export function CauseCard({ card, look, children }: Props) {
   const translate = useTranslate();
   const titleId = useId();
 
@@ -17,6 +25,7 @@ export function CauseCard({ card, children }: { card: Card; children?: ReactNode
         <InlineCode text={translate(card.title)} />
       </p>
       <Sentence text={card.seen} />
+      {look}
       <Sentence text={card.rule} />
       {card.lines.map((line) => (
         <TypedLine key={`${line.number} ${line.machine} ${line.text}`} line={line} />

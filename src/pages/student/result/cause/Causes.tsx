@@ -5,6 +5,7 @@ import { useMessages, useTranslate } from '../../../messages';
 import { act, showError } from '../../../shared/state/actions';
 import { useIsChallenge } from '../../lab/Mode';
 import { reveal } from '../../lab/scrolling';
+import type { HintPart } from './CardHint';
 import { GoBackWhileSearching } from './GoBack';
 import { causeMessages } from './messages';
 import { SearchProgress } from './SearchProgress';
@@ -32,7 +33,7 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial
   const translate = useTranslate();
   const isChallenge = useIsChallenge(lab);
   const [isUnavailable, setUnavailable] = useState(false);
-  const [wantsRepair, setWantsRepair] = useState(false);
+  const [wanted, setWanted] = useState<HintPart>();
   const box = useRef<HTMLDivElement>(null);
 
   const ask = useCallback(
@@ -49,14 +50,17 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial
   const hasRepair = cause?.steps === HINT_STEPS;
   const state = card ? 'found' : cause && (pending ? 'searching' : 'none');
 
-  const showsRepair = wantsRepair && repair?.cards !== undefined;
-  const toggleRepair = () => {
-    setWantsRepair(!showsRepair);
+  const shown = repair?.cards ? wanted : undefined;
+  const hasMore = shown ? shown === 'idea' && Boolean(card?.repair?.commands.length) : hasRepair && !pending;
+  const showMore = () => {
+    // The button may go, and the keyboard would lose its place.
+    box.current?.focus({ preventScroll: true });
+    setWanted(shown ? 'command' : 'idea');
     if (!repair) ask(REPAIR_STEP);
   };
   useEffect(() => {
-    if (showsRepair) reveal(box.current?.querySelector('[data-repair]') ?? null);
-  }, [showsRepair]);
+    if (shown) reveal(box.current?.querySelector('[data-repair] + *') ?? null);
+  }, [shown]);
 
   const search = () => {
     // The button is about to go, and the keyboard would lose its place.
@@ -70,14 +74,9 @@ export default function Causes({ lab, subject, startsAtOnce, countsAsHint, trial
       {!card && pending && <GoBackWhileSearching />}
       {card && (
         <div ref={reveal}>
-          <StudentCard
-            card={card}
-            trial={trial}
-            showsRepair={showsRepair}
-            toggleRepair={hasRepair ? toggleRepair : undefined}
-          />
+          <StudentCard card={card} trial={trial} shown={shown} showMore={hasMore ? showMore : undefined} />
           {isChallenge && hasRepair && !repair && <p className="goal-reason">{t.endsChallenge}</p>}
-          {lab.isOver && showsRepair && <p className="goal-reason">{t.afterGrading}</p>}
+          {lab.isOver && shown && <p className="goal-reason">{t.afterGrading}</p>}
           {!cause?.isStale && <MachineMarks machines={cause?.machines ?? []} />}
         </div>
       )}

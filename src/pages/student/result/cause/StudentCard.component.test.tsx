@@ -7,6 +7,7 @@ import { engine } from '../../../shared/state/engine';
 import { useSession } from '../../../shared/state/session';
 import { useSettings } from '../../../shared/state/settings';
 import { showResult, useResultView } from '../../lab/result-view';
+import type { HintPart } from './CardHint';
 import { StudentCard } from './StudentCard';
 
 // The engine runs in a worker, and the terminals need a canvas.
@@ -29,9 +30,12 @@ const TAKEN_BACK = { commands: 4, answers: 0, hasOtherActions: false };
 
 const ask = vi.fn();
 
-async function show(card: Card, { loss = null as Command | null, trial = '', showsRepair = false } = {}) {
+async function show(
+  card: Card,
+  { loss = null as Command | null, trial = '', shown = undefined as HintPart | undefined } = {},
+) {
   ask.mockImplementation(async (request) => (request === 'line.find' ? TAKEN_BACK : loss));
-  render(<StudentCard card={card} trial={trial || undefined} showsRepair={showsRepair} />);
+  render(<StudentCard card={card} trial={trial || undefined} shown={shown} />);
   await userEvent.tab();
 }
 
@@ -43,20 +47,12 @@ beforeEach(() => {
   vi.mocked(engine, { partial: true }).mockReturnValue({ ask });
 });
 
-test('the idea comes before the line, and what was seen is folded', async () => {
-  await show(CARD);
-  expect(screen.getByRole('article')).toHaveTextContent(/^An order is missing.The newer copy.*node1# drbdadm/);
-  expect(screen.queryByText('The site lists two orders.')).toBeNull();
+test('what was seen and its command come first, then the idea and the line', async () => {
+  await show({ ...CARD, look: { machine: 'host', text: 'curl shop/orders' } });
 
-  await userEvent.click(screen.getByRole('button', { name: 'See it yourself' }));
-  expect(screen.getByText('The site lists two orders.')).toBeVisible();
-});
-
-test('what a checker has printed is not folded', async () => {
-  const seen = both("At that moment: The test's command on node1 printed “WRONG: stop must exit with 0, not 1”.");
-  await show({ ...CARD, seen });
-
-  expect(screen.getByText(/WRONG: stop must exit/)).toBeVisible();
+  expect(screen.getByRole('article')).toHaveTextContent(
+    /^An order is missing.The site lists two orders.*Type it for mecurl shop\/ordersThe newer copy.*node1# drbdadm/,
+  );
 });
 
 test('a card without a cause shows what was seen, and offers nothing that it cannot do', async () => {
@@ -84,20 +80,21 @@ test('going back leaves the result, and tells the way to the later work', async 
   expect(useSession.getState().notice?.()).toContain('Undo returns to your later work');
 });
 
-test('the hint unfolds with its nudge, its diagnosis and its command', async () => {
+test.each([
+  ['idea', /Look at the connection.node2 stands alone.$/],
+  ['command', /Look at the connection.node2 stands alone.*drbdadm connect r0/],
+] as const)('the hint is shown up to its %s', async (shown, text) => {
   const commands = [{ machine: 'node2', text: 'drbdadm connect r0' }];
   const repair = { nudge: both('Look at the connection.'), text: both('node2 stands alone.'), commands };
-  await show({ ...UNKNOWN, repair }, { showsRepair: true });
+  await show({ ...UNKNOWN, repair }, { shown });
 
-  expect(screen.getByRole('article')).toHaveTextContent(
-    /Look at the connection.node2 stands alone.*drbdadm connect r0/,
-  );
+  expect(screen.getByRole('article')).toHaveTextContent(text);
 });
 
 test('a card that says to undo has the button, and tells what it takes back', async () => {
   const undoBefore = { ...DISCARD, entryId: 12 };
   const repair = { text: both('Undo to before it.'), commands: [], undoBefore };
-  await show({ ...CARD, repair }, { showsRepair: true });
+  await show({ ...CARD, repair }, { shown: 'idea' });
   expect(await screen.findByText('This also takes back 4 other commands. Undo brings your work back.')).toBeVisible();
   expect(screen.getByRole('article')).toHaveTextContent(/press “Go back to before this line”/);
 

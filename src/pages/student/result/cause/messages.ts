@@ -23,11 +23,9 @@ const en = {
     `You are back before “${line}” on ${machine}. Undo returns to your later work.`,
   wentFurtherBack: (machine: string, line: string) =>
     `Several lines had to be undone together, so you are back before “${line}” on ${machine}. Undo returns to your later work.`,
-  look: 'See it yourself',
-  showRepair: 'Show the next hint',
   read: (chapter: string) => `Read “${chapter}”`,
   showInTerminal: 'Show my line in the terminal',
-  endsChallenge: 'After you see the hint’s command, this attempt no longer counts as a challenge.',
+  endsChallenge: 'After the next hint, this attempt no longer counts as a challenge.',
   afterGrading: 'What you type now doesn’t change this result.',
 };
 
@@ -52,11 +50,9 @@ const ko: typeof en = {
     `${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
   wentFurtherBack: (machine, line) =>
     `여러 명령을 함께 취소해야 하므로 ${machine}에서 “${line}” 명령을 실행하기 전으로 돌아왔습니다. 실행 취소를 누르면 그 뒤의 작업이 복원됩니다.`,
-  look: '직접 확인하기',
-  showRepair: '다음 힌트 보기',
   read: (chapter) => `“${chapter}” 읽기`,
   showInTerminal: '내 명령을 터미널에서 보기',
-  endsChallenge: '힌트의 명령을 보면 이번 시도는 도전으로 인정되지 않습니다.',
+  endsChallenge: '다음 힌트를 보면 이번 시도는 도전으로 인정되지 않습니다.',
   afterGrading: '지금 입력하는 명령은 이 결과에 반영되지 않습니다.',
 };
 
