@@ -973,6 +973,9 @@ steps:
       ends: all
       # LVM has a devices file.
       replace:
+        'node1# pcs host auth': |-
+          # Precaution: the earlier steps may have authenticated the nodes already.
+          node1# pcs host auth
         'node1# lvcreate': |-
           node2-3# lvmdevices --adddev /dev/sdb
           node1# lvcreate
