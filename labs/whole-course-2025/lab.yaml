@@ -50,7 +50,7 @@ steps:
       lab: cluster-lab
       # A snapshot that was taken later may have them.
       unscored: [network, names]
-      anew: [pcs, cluster]
+      rebuilds: [pcs, cluster]
       ends: all
 
   - id: members
@@ -60,7 +60,7 @@ steps:
       # Whoever prepared all four nodes for the last exercise has done this.
       unscored: [node4-ready]
       # The first cluster's slides add and remove nodes too.
-      anew: [cluster]
+      rebuilds: [cluster]
 
   - id: iscsi
     title: {ko: iSCSI 공유 디스크, en: Shared disks over iSCSI}
@@ -96,7 +96,7 @@ steps:
                 en: node4, or its /etc/target/saveconfig.json, still has backstores.
     exercise:
       lab: iscsi
-      anew: [backstores]
+      rebuilds: [backstores]
       machines: *from-node4
       hints:
         - goal: disks
@@ -155,7 +155,7 @@ steps:
                 en: node1 can't log in to $node without a password, or pcs is not 0.11.7 there.
     exercise:
       lab: pcs-lab-2025
-      anew: [cluster, backstores]
+      rebuilds: [cluster, backstores]
       machines: [node1, node4, node2, node3, host]
       # Later slides need the target on node4.
       replace:
@@ -300,7 +300,7 @@ steps:
           checks: [*running, *no-cluster]
     exercise:
       lab: dr-2025
-      anew: [cluster]
+      rebuilds: [cluster]
       machines: [node1, node3, node2, node4, host]
       # There are four nodes, and no service network.
       replace:
@@ -742,7 +742,7 @@ steps:
         - *destroyed
     exercise:
       lab: two-node
-      anew: [cluster]
+      rebuilds: [cluster]
       ends: all
 
   - id: wordpress
@@ -769,5 +769,5 @@ steps:
               otherwise: {ko: $node에서 sdb나 sdc가 없거나 비어 있지 않습니다., en: 'On $node, sdb or sdc is missing, or not empty.'}
     exercise:
       lab: wordpress-2025
-      anew: [cluster]
+      rebuilds: [cluster]
       ends: all

@@ -145,7 +145,7 @@ steps:
       lab: cluster-lab
       # A snapshot may have them, and the first exercise has given points for them.
       unscored: [network, names]
-      anew: [pcs, cluster]
+      rebuilds: [pcs, cluster]
       ends: all
 
   - id: members
@@ -155,7 +155,7 @@ steps:
       # Whoever prepared all four nodes for the last exercise has done this.
       unscored: [node4-ready]
       # The first cluster's slides add and remove nodes too.
-      anew: [cluster]
+      rebuilds: [cluster]
 
   - id: iscsi
     title: {ko: iSCSI 공유 디스크, en: Shared disks over iSCSI}
@@ -219,7 +219,7 @@ steps:
           command: {machine: host, type: virsh snapshot-list node4}
     exercise:
       lab: iscsi
-      anew: [backstores]
+      rebuilds: [backstores]
       machines: *from-node4
       hints:
         - goal: disks
@@ -318,7 +318,7 @@ steps:
           command: {machine: node1, type: hostname; ip -brief address; cat /etc/hosts}
     exercise:
       lab: pcs-lab
-      anew: [cluster, backstores]
+      rebuilds: [cluster, backstores]
       # Later slides need the target on node4. Where node2 is meant as the node that stays out, it is kept.
       replace:
         node2: node4

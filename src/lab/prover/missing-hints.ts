@@ -4,7 +4,7 @@ import type { Problem } from '../format/problem';
 
 /** Quorate itself adds and explains the guards of a step: that earlier services still work, and that nothing is brought back. */
 const needsHint = ({ id, hidden, checks }: Goal, part: Lab['part']) =>
-  !hidden && !(part && id === 'anew') && !checks.every(({ behaviour }) => behaviour?.stillWorks);
+  !hidden && !(part && id === 'rebuilds') && !checks.every(({ behaviour }) => behaviour?.stillWorks);
 
 const isAuthored = ({ weaknesses, samples, stillWorks }: Trial) => !weaknesses && !samples && !stillWorks;
 

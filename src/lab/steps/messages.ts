@@ -47,7 +47,7 @@ export const EARLIER_GOAL: Translated = {
   en: 'What you built earlier goes on working.',
 };
 
-export const ANEW = {
+export const REBUILDS = {
   goal: {
     ko: '시연에서 만든 것을 되살리지 않습니다.',
     en: "You don't bring back what the demonstration built.",
@@ -66,7 +66,7 @@ export const ANEW = {
   },
 } satisfies Record<string, Translated>;
 
-export const ANEW_HINT = {
+export const REBUILDS_HINT = {
   nudge: {
     ko: '스냅샷이나 백업을 복원하면 그때 있던 것이 함께 돌아옵니다.',
     en: 'A snapshot or a backup brings back whatever was there at the time.',

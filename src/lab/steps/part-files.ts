@@ -52,7 +52,7 @@ function merged<Entry extends { readonly id?: string }>(taken: readonly Entry[] 
 }
 
 function exerciseFields(exercise: ExerciseFile, taken: Partial<LabFile>, machines: string[]) {
-  const { lab, replace, without, unscored, anew, ends, ...own } = exercise;
+  const { lab, replace, without, unscored, rebuilds, ends, ...own } = exercise;
   const tolerated = [taken.tolerated ?? [], own.tolerated ?? []];
   // The first hint that fits is given.
   const hints = [...(own.hints ?? []), ...(taken.hints ?? [])];

@@ -135,7 +135,7 @@ describe('iscsi', SLOW, () => {
 
     expect(met).toContain('luns');
     expect(points).toBe(0);
-    expect(await lastResort(known.exercise, end, 'anew')).toMatchObject({ command: { machine: 'node4' } });
+    expect(await lastResort(known.exercise, end, 'rebuilds')).toMatchObject({ command: { machine: 'node4' } });
   });
 
   test('a student who clears the target instead of restoring node4 passes', async () => {
