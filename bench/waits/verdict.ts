@@ -53,7 +53,7 @@ function storeWorld(world: string): Promise<unknown> {
   });
 }
 
-const testButton = (page: Page) => page.getByRole('button', { name: 'Test my cluster' });
+export const testButton = (page: Page) => page.getByRole('button', { name: 'Test my cluster' });
 
 /** Opens a solved lab as saved work, and uses the page as soon as its goals are met. */
 function whenSolved<R>(browser: Browser, { url, lab, world }: Solved, use: (page: Page) => Promise<R>): Promise<R> {
@@ -83,7 +83,7 @@ async function pressToVerdict(page: Page): Promise<number> {
 }
 
 /** Runs in the page. Gives the ms from the next click until a tile says what came of its fault. */
-function timeFirstTile(): { ms: Promise<number> } {
+export function timeFirstTile(): { ms: Promise<number> } {
   let pressedAt = 0;
   document.addEventListener('click', () => (pressedAt = performance.now()), { capture: true, once: true });
 
