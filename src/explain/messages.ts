@@ -9,7 +9,7 @@ export const MESSAGES = {
     ko: `테스트 중에 확인한 상태입니다. ${ko}`,
     en: `During the test: ${en}`,
   }),
-  slipIn: (verb: string): Translated => ({ ko: `${verb} 명령의 입력 실수`, en: `a slip in ${verb}` }),
+  slipIn: (place: string): Translated => ({ ko: `${place}의 입력 실수`, en: `a slip in ${place}` }),
   failed: (error: string): Translated => ({
     ko: `이 명령은 실패했습니다: “${error}”`,
     en: `This command failed: “${error}”`,

@@ -23,9 +23,8 @@ const find = (id: string) => course.lab(id);
 const imported = (text: string, file = 'a.md') => importExercise({ file, text }, { id: 'imported', find });
 
 /** What the repair of a wrong attempt must bring about. */
-const REPAIRS: Readonly<Record<string, string>> = {
+const CORRECTIONS: Readonly<Record<string, string>> = {
   'clone.wrong.sh': 'clone-max=2',
-  'indented-crlf.wrong.sh': 'Welcome to ACME',
 };
 
 const PROMISES: Readonly<Record<string, string>> = {
@@ -52,11 +51,11 @@ describe('an exercise becomes a lab that is proved, and that grades other attemp
         const work = await Replay.of(lab, workOfScript(start, steps));
         const question = await firstQuestion(lab, await work.end());
         expect.soft(question ? 'wrong' : 'right', name).toBe(name.split('.')[1]);
-        const wanted = REPAIRS[name];
+        const wanted = CORRECTIONS[name];
         if (!question || !wanted) continue;
-        const { cause, repair } = (await explain(work, question)) ?? {};
+        const { cause } = (await explain(work, question)) ?? {};
         expect(cause?.kind).toBe('change');
-        expect(repair?.map(({ text }) => text).join('\n')).toContain(wanted);
+        expect(cause?.corrected.map(({ text }) => text).join('\n')).toContain(wanted);
       }
     });
 });

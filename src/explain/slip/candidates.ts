@@ -5,10 +5,12 @@ import type { World } from '../../world/world';
 import { align } from '../changes/alignment';
 import type { Inquiry } from '../inquiry';
 import { type Difference, differencesOf, withDifferences } from '../words/differences';
-import { hasValue, isTypo, namesIn, renamed, tokensOf } from '../words/tokens';
+import { hasValue, isTypo, namesIn, renamed, type Token, tokensOf } from '../words/tokens';
+import { fileIn } from '../work/files';
 import { guideSteps } from '../work/guide-steps';
 import { isAnswer, isCommand, isWait, type Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
+import { saveOf } from '../work/saves';
 import { workOfScript } from '../work/script-work';
 import { type Correction, correctionBetween } from './correction';
 
@@ -48,13 +50,31 @@ function rightWays({ exam, solutions, text }: Lab, start: World): Line[][] {
   return [...solved, guide].map((lines) => lines.filter((line) => !isAnswer(line)));
 }
 
+const lettersOf = (name: string) => [...name].sort().join('');
+
+/** Two exchanged letters are two edits, which is too many for a short name. */
+const isMisspelling = (name: string, other: string) =>
+  isTypo(name, other) || (name.length === other.length && lettersOf(name) === lettersOf(other));
+
+/** The words of a command, or the lines that a save has added to its file. */
+function writtenBy({ line, started }: PlayedLine): Token[] {
+  const path = saveOf(line.command)?.path;
+  const earlier = new Set(
+    path &&
+      fileIn(started, line.machine, path)
+        ?.split('\n')
+        .map((text) => text.trim()),
+  );
+  return tokensOf(line.command).filter(({ text }) => !earlier.has(text));
+}
+
 /** Words that are nearly a name in the lab's text or commands. This also finds slips in a file that was written otherwise. */
 function misspellings(own: PlayedLine, names: ReadonlySet<string>): Proposal[] {
-  return tokensOf(own.line.command).flatMap((token) =>
+  return writtenBy(own).flatMap((token) =>
     namesIn(token.text)
       .filter((name) => name.length >= NAME_LENGTH_MIN && !names.has(name))
       .flatMap((name) => {
-        const [meant, another] = [...names].filter((other) => isTypo(name, other));
+        const [meant, another] = [...names].filter((other) => isMisspelling(name, other));
         if (meant === undefined || another !== undefined) return [];
 
         const to = renamed(token.text, name, meant);

@@ -12,6 +12,7 @@ import { isSamePlace } from '../words/likeness';
 import { hasValue, verbOf } from '../words/tokens';
 import { experiment } from '../work/experiment';
 import type { PlayedLine, Replay } from '../work/replay';
+import { saveOf } from '../work/saves';
 import type { Candidate } from './candidates';
 import { adviceFor } from './correction';
 import { errorOf } from './quotation';
@@ -57,10 +58,11 @@ function lastingEffects({ own }: Candidate, { work, world }: Inquiry, replay: Re
 
 function blameOf({ own, correction, replaced }: Candidate, effects: readonly Effect[]): Blame {
   const { line, status } = own;
+  const { command } = replaced.get(line) ?? line;
   const error = status === 0 ? '' : errorOf(own);
 
   return {
-    label: MESSAGES.slipIn(verbOf(replaced.get(line)?.command ?? line.command)),
+    label: MESSAGES.slipIn(saveOf(command)?.path ?? verbOf(command)),
     quotes: [...replaced.keys()].map((each) => ({ line: each, word: correction.from })),
     fact: error ? MESSAGES.failed(error) : undefined,
     advice: adviceFor(correction, line.command),

@@ -48,14 +48,14 @@ node1# crm resource start web`;
 test.each([
   ['a line', ONE_BY_ONE],
   ['a here-document', AT_ONCE],
-])('a wrong password in %s is marked and repaired', async (_, script) => {
+])('a wrong password in %s is marked, and the right one withheld', async (_, script) => {
   const work = await played('fence-race', `${INSTALLATION}\n${script.replace('centos', 'cnetos')}`);
   const question = (await firstQuestion(work.lab, await work.end())) ?? expect.unreachable();
-  const { cards, isRepaired } = (await explain(work, question)) ?? expect.unreachable();
+  const { cards } = (await explain(work, question)) ?? expect.unreachable();
 
   const marked = cards.map(({ lines: [line] }) => line?.mark && line.text.slice(line.mark.start, line.mark.end));
   expect(marked).toEqual([expect.stringContaining('cnetos')]);
-  expect(isRepaired).toBe(true);
+  expect(cards[0]?.note).toBeUndefined();
 });
 
 test("a runbook has what was committed at crm's prompt as a script, and not what was declined", async () => {
@@ -78,7 +78,7 @@ test('a result shows the status of a cluster that has no pcs', async () => {
   expect((await statusText(await work.end()))?.text).toMatch(/web.*Started/);
 });
 
-test('a right value that reached only one corosync.conf is sent on, not blamed', async () => {
+test('a right value that reached only one corosync.conf is not blamed', async () => {
   const task = await drawnTask('failure-detection');
   const [node] = Object.values(task.start.machines).filter(({ corosync }) => corosync);
   const token = Number(/token=(\d+)/.exec(JSON.stringify(task.lab.solutions[0]))?.[1]) + 100;
@@ -88,6 +88,6 @@ test('a right value that reached only one corosync.conf is sent on, not blamed',
   const question = (await firstQuestion(work.lab, await work.end())) ?? expect.unreachable();
   const explanation = JSON.stringify((await explain(work, question))?.cards);
 
-  expect(explanation).toContain('pcs cluster sync');
+  expect(explanation).toContain('corosync.conf differs between the nodes');
   expect(explanation).not.toContain('token=');
 });

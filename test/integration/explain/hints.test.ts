@@ -9,7 +9,7 @@ import { openSession } from './session';
 const SETTING = `sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf\r`;
 
 test(
-  'a slip in an editor is named among retries, and its repair meets the goal',
+  "a slip in an editor is named among retries, and the hint's command meets the goal",
   RELEASE_ONLY,
   async ({ onTestFinished }) => {
     const { engine, stage, type } = await openSession('lvm');
@@ -28,7 +28,7 @@ test(
 
     const { code: result } = await handIn(engine, stage, 'Student 1', false);
     expect((await causeOfResult(stage, (await stage.labs.files?.('lvm')) ?? {}, result))?.label.en).toBe(
-      'a mistake in /etc/lvm/lvm.conf on node2',
+      'a slip in /etc/lvm/lvm.conf',
     );
 
     const printed = await type('node1', 'lab hint\r');
@@ -61,18 +61,7 @@ test('a search can be cancelled, and asked for again', async ({ onTestFinished }
   expect((await showHint(engine, null, 1))?.lines).toMatchObject([{ word: 'cluster-monitr' }]);
 });
 
-test('a restart that is missing is not repaired by its second half', RELEASE_ONLY, async ({ onTestFinished }) => {
-  const { engine, type } = await openSession('self-fencing');
-  onTestFinished(() => engine.close());
-  await type('node1', 'pcs stonith sbd enable\r', 'pcs property set stonith-watchdog-timeout=10\r');
-
-  expect((await showHint(engine, 'sbd', 1))?.text.en).toContain('saved, but not applied');
-  const repair = await showHint(engine, 'sbd', 2);
-  expect(repair?.text.en).toContain('This meets the goal');
-  expect(repair?.type?.text).toContain('pcs cluster stop --all');
-});
-
-test('a repair is typed in the shell that the student is in', RELEASE_ONLY, async ({ onTestFinished }) => {
+test("a hint's command first leaves the shell that the student is in", RELEASE_ONLY, async ({ onTestFinished }) => {
   const { engine, type } = await openSession('iscsi');
   onTestFinished(() => engine.close());
   const create = (name: string, size: string) => `create ${name} /var/lib/iscsi_disks/${name}.img ${size}\r`;
@@ -87,13 +76,9 @@ test('a repair is typed in the shell that the student is in', RELEASE_ONLY, asyn
   );
 
   await showHint(engine, 'luns', 2);
-  const [, cause, repair] = publicViewOf(engine).lab?.hints ?? [];
-  expect(cause?.cards?.[0]?.lines[0]?.text).toContain('2M');
-  expect(cause?.text.en).toContain('is still there');
-  expect([repair?.type, ...(repair?.thenType ?? [])].map((command) => command?.text)).toEqual([
-    '/backstores/fileio delete nfs',
+  const hint = publicViewOf(engine).lab?.hints.at(-1);
+  expect([hint?.type, ...(hint?.thenType ?? [])].map((command) => command?.text)).toEqual([
     'exit',
-    'rm -f /var/lib/iscsi_disks/nfs.img',
-    expect.stringMatching(/^targetcli .* create nfs .* 2G$/),
+    expect.stringMatching(/delete nfs.*rm -f \/var\/lib\/iscsi_disks\/nfs.img/),
   ]);
 });

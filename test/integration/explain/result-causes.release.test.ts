@@ -90,7 +90,7 @@ test('a class’s exam names the line that was graded, but neither gives nor sto
   expect(hint).toMatchObject({ step: 1, steps: 2, type: null });
   expect(hint?.cards?.[0]?.lines).toMatchObject([{ text: line }]);
   expect(hint?.cards?.[0]?.repair).toBeUndefined();
-  expect(hint?.cards?.[0]?.note?.en).toMatch(/\b80 ?s/);
+  expect(hint?.lines).toMatchObject([{ word: 'interval=80s' }]);
   expect(JSON.stringify(hint)).not.toMatch(/Try |(the|to) repair|interval=(?!80s)/i);
 
   const stored = () => engine.options.store.read('causes');
