@@ -2,6 +2,7 @@ import type { Lab } from '../lab/format/model';
 import { grade, worldToGrade } from '../lab/grading/goals';
 import type { World } from '../world/world';
 import type { Blame } from './blame';
+import { breachBehind } from './broken-invariant';
 import type { Explanation } from './explanation';
 import { explanationOf } from './explanation-of';
 import { type Inquiry, inquiryInto } from './inquiry';
@@ -54,8 +55,8 @@ function subjectsOf({ goals, exam }: Lab, question: Question): Subject[] {
 
 async function blameFor(inquiry: Inquiry, beforeReplay: () => void | Promise<void>): Promise<Blame | undefined> {
   const idea = misconceptionBehind(inquiry);
-  const loss = await lossBehind(inquiry);
-  if (loss) return { ...loss, label: idea?.label ?? loss.label, rule: idea?.rule };
+  const harm = (await lossBehind(inquiry)) ?? (await breachBehind(inquiry));
+  if (harm) return { ...harm, label: idea?.label ?? harm.label, rule: idea?.rule };
   if (idea?.quotes.length) return idea;
 
   // An idea without a line may only say that something is missing, and so it is after a misspelled command.

@@ -23,6 +23,7 @@ export const MESSAGES = {
     ko: `\`${word}\` 부분을 빼 보십시오.`,
     en: `Try it without \`${word}\`.`,
   }),
+  heldBefore: { ko: '이 줄을 실행하기 전까지는 지켜졌습니다.', en: 'It held until this line.' },
   lostOrders: { ko: '주문 유실', en: 'lost orders' },
   lost: (orders: string): Translated => ({
     ko: `이 줄 때문에 다음 주문이 서비스의 모든 사본에서 사라졌습니다: ${orders}.`,

@@ -57,8 +57,9 @@ export async function withNextHint(explanation: Explanation, inquiry: Inquiry): 
   const world = reopened(inquiry.world);
   const undoBefore = cause?.undoBefore;
 
-  // No command brings lost data back.
-  const isLost = undoBefore && cards[0]?.lines[0]?.losesData;
+  // No command brings lost data back, or restores what had to hold at every moment.
+  const isInvariant = 'behaviour' in inquiry.check && inquiry.check.invariant !== undefined;
+  const isLost = undoBefore && (isInvariant || cards[0]?.lines[0]?.losesData);
   const advice = isLost ? null : await adviceOn(inquiry, world, subject.id);
   const change = advice?.onlyLooks ? undefined : advice?.command;
 

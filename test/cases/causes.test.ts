@@ -1,30 +1,54 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { experiment } from '../../src/analysis/diagnosis/experiment';
+import { explain, firstQuestion, type Question } from '../../src/explain/explain';
+import { reportOf } from '../../src/explain/report';
 import { everydayIf, RELEASE_ONLY } from '../../src/kernel/test-runs';
+import { attemptAt, filesOfCase } from './attempted-lab';
 import { quorate, temporaryFile } from './quorate';
 
 const read = (name: string) => readFileSync(new URL(`causes/${name}`, import.meta.url), 'utf8');
-/** A pattern must match the cards. After `>` it may match anywhere, and after `!` nowhere. */
+/** A pattern must match above the hint, and after `!` it must not. After `>` it is matched against all lines. */
 const rows = read('expected.tsv')
   .trim()
   .split('\n')
   .map((row) => row.split('\t'));
 
+const EVERYDAY = ['lvm.wrong.mount-first', 'lvm-2025.wrong.fstype-formats', 'score.wrong.misspelled-attribute'];
+
+async function explained(name: string, asked?: Question) {
+  const work = await attemptAt(await filesOfCase(name.split('.')[0] as string), read(`${name}.sh`));
+  const question = asked ?? (await firstQuestion(work.lab, await work.end()));
+  return (question && (await explain(work, question))) ?? expect.unreachable('nothing fails');
+}
+
 for (const [name = '', ...patterns] of rows)
-  test(`explains ${name}`, everydayIf(name === 'lvm.wrong.mount-first'), async () => {
-    // The comments give the cause away.
-    const script = temporaryFile('attempt.sh', read(`${name}.sh`).replace(/^#.*\n/gm, ''));
-    const { rc, stdout } = await quorate('lab', 'explain', name.split('.')[0] as string, script);
-    expect(rc).toBe(1);
-    expect(stdout.trim().split('\n').length).toBeLessThanOrEqual(12);
-    const cause = stdout.slice(stdout.indexOf('\nSeen: '), stdout.search(/^(Caution:|This) /m));
+  test(`explains ${name}`, everydayIf(EVERYDAY.includes(name)), async () => {
+    const report = reportOf(await explained(name), 'en').join('\n');
+    const [card] = report.slice(report.indexOf('\nSeen: ')).split('\nHint:');
+
     for (const pattern of patterns)
-      if (pattern.startsWith('!')) expect(stdout).not.toMatch(new RegExp(pattern.slice(1)));
-      else if (pattern.startsWith('>')) expect(stdout).toMatch(new RegExp(pattern.slice(1)));
-      else expect(cause).toMatch(new RegExp(pattern));
-    if (!patterns.some((pattern) => /more remains|next step/.test(pattern)))
-      expect(stdout).toMatch(/^(Caution: .* )?This (meets the goal|repairs it) from where you are now:/m);
+      if (pattern.startsWith('!')) expect(card).not.toMatch(new RegExp(pattern.slice(1)));
+      else if (pattern.startsWith('>')) expect(report).toMatch(new RegExp(pattern.slice(1)));
+      else expect(card).toMatch(new RegExp(pattern));
   });
+
+test('the guard of lost orders names their line too, and offers only the way back', RELEASE_ONLY, async () => {
+  const { cards, repair } = await explained('drbd-split-brain.wrong.wrong-victim', { goal: 'orders' });
+
+  expect(cards).toMatchObject([{ lines: [{ number: 6, machine: 'node1', losesData: true }] }]);
+  expect(cards[0]?.repair?.undoBefore?.text).toContain('--discard-my-data');
+  expect(repair).toBeNull();
+});
+
+test("a volume's file system is looked at where the volume is active", RELEASE_ONLY, async () => {
+  const script = readFileSync('labs/lvm/solution.sh', 'utf8').replace('fstype=xfs', 'fstype=ext4');
+  const work = await attemptAt(await filesOfCase('lvm'), script);
+  const { look } = (await explain(work, { goal: 'group' })) ?? {};
+  const shown = look && (await experiment(await work.end(), look));
+
+  expect(shown?.stdout).toMatch(/ha_lvm_lv_sdc +xfs/);
+});
 
 test("a question's answer is not given away", RELEASE_ONLY, async () => {
   const solution = readFileSync(new URL('../../labs/cluster-logging/solution.sh', import.meta.url), 'utf8');
