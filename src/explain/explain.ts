@@ -59,8 +59,8 @@ async function blameFor(inquiry: Inquiry, beforeReplay: () => void | Promise<voi
   if (harm) return { ...harm, label: idea?.label ?? harm.label, rule: idea?.rule };
   if (idea?.quotes.length) return idea;
 
-  // An idea without a line may only say that something is missing, and so it is after a misspelled command.
-  const candidates = candidatesOf(inquiry).filter(({ isRefusedTypo }) => isRefusedTypo || !idea);
+  // An idea without a line may only say that something is missing, and so it is after a misspelled word.
+  const candidates = candidatesOf(inquiry).filter(({ isMisspelled }) => isMisspelled || !idea);
   return (await findSlip(inquiry, candidates, beforeReplay)) ?? idea ?? ruleBehind(inquiry);
 }
 

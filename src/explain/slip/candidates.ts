@@ -30,7 +30,8 @@ export interface Candidate {
   readonly correction: Correction;
   /** The corrected lines by the student's. A loop, or the same command on other machines, has the slip several times. */
   readonly replaced: ReadonlyMap<Line, Line>;
-  readonly isRefusedTypo: boolean;
+  /** It is misspelled. Another number may be a choice, unless the line was refused. */
+  readonly isMisspelled: boolean;
 }
 
 interface Proposal {
@@ -111,6 +112,8 @@ function proposalsOf({ work: { lab, start, played } }: Inquiry): Proposal[] {
 
 const correctionOf = ({ from, to }: Difference) => correctionBetween(from, to);
 
+const differInDigits = ({ from, to }: Difference) => from.replace(/\d/g, '') === to.replace(/\d/g, '');
+
 const nameOf = (word: string) => /^[\w.-]+=/.exec(word)?.[0];
 
 /** Another option in the word's place would be another command. The student's may have a purpose of its own. */
@@ -146,7 +149,7 @@ export function candidatesOf(inquiry: Inquiry): Candidate[] {
       own,
       correction: correctionOf(difference),
       replaced: new Map(alike.map(corrected)),
-      isRefusedTypo: own.status !== 0 && difference.kind === 'typo',
+      isMisspelled: difference.kind === 'typo' && (own.status !== 0 || !differInDigits(difference)),
     };
     return { candidate, score: scoreOf(first, failure.reason.en), at: work.played.indexOf(own) };
   });
