@@ -43,7 +43,7 @@ test(
 
     // The volume is just not begun, so nothing is blamed.
     const next = await showHint(engine, 'volume', 1);
-    expect([next?.text.en, next?.lines]).toEqual(['/dev/sdc has no partition.', undefined]);
+    expect([next?.text.en, next?.lines]).toEqual(['There is no such volume group yet.', undefined]);
   },
 );
 
