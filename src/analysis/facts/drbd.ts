@@ -7,6 +7,8 @@ import type { World } from '../../world/world';
 
 /** The DRBD resources that are up on a machine. The lists hold their names. */
 export interface DrbdFacts {
+  /** The resources of which it is Primary. */
+  readonly primary: readonly string[];
   /** The resources that don't try to connect. */
   readonly standAlone: readonly string[];
   /** The resources whose local disk is UpToDate. */
@@ -38,6 +40,7 @@ export function drbdFacts({ drbd = {} }: Machine): DrbdFacts {
   ];
   const lagging = withAny((volume) => !isReplicating(volume));
   return {
+    primary: withAny(({ role }) => role === 'Primary'),
     standAlone: withAny(({ link }) => !link),
     upToDate: withAny((volume) => diskState(volume) === 'UpToDate'),
     replicating: withAny(({ name }) => !lagging.includes(name)),
