@@ -56,6 +56,7 @@ import { isUntouched, type Origin } from './replay/input-log';
 import { SittingAccess } from './sittings/access';
 import { installFirstWorld } from './startup';
 import { rememberOwnStart } from './steps/own-starts';
+import { PassWatcher } from './steps/pass-watcher';
 import { stampOpenPart } from './steps/stamps';
 import { OutputGate } from './terminals/output-gate';
 import { Terminals } from './terminals/terminals';
@@ -119,6 +120,7 @@ export class Engine implements EngineContext {
   readonly examClock = new ExamClock(this);
   readonly sittingAccess = new SittingAccess(() => this.lab);
   readonly highScores = new HighScores();
+  readonly passWatcher = new PassWatcher(this);
   readonly options: EngineOptions;
   explainer: ExplainerPort | undefined;
   readonly handOver: HandOver;
@@ -611,6 +613,7 @@ export class Engine implements EngineContext {
     const { showsResult, delivery } = this.policy;
     if (showsResult && delivery !== 'server')
       this.persistence.mark(this.labSession.view, this.timeline.log.branch, this.world.tools);
+    this.passWatcher.watch();
     this.#publish();
   }
 

@@ -50,6 +50,7 @@ export class EngineHost {
 
   constructor(engine: Engine, options: Pick<EngineOptions, 'factory' | 'store'>, send: (message: FromEngine) => void) {
     this.#engine = engine;
+    engine.passWatcher.onPass = async (lab) => (await import('./portfolio/keep-result')).keepResult(engine, lab);
     this.#send = send;
     this.#answers = answersOf(engine, options);
   }

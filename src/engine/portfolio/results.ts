@@ -7,17 +7,21 @@ import { resultSchema, sealed, withTest } from '../class/result';
 import { runOf } from '../class/run';
 import { type Author, cleanName, resultsOf } from '../class/work-results';
 import type { Engine } from '../engine';
+import { isOutdated } from '../exam/tested-work';
 import { ignoreStorageError } from '../persistence/imported-labs';
 import { examineeOf } from '../persistence/marks';
 import { migrateStored } from '../persistence/migrate-stored';
 import type { KeptResult, WorldStore } from '../persistence/world-store';
 import { labIdOf } from '../replay/lab-stage';
 import type { Stage } from '../replay/stage';
-import { isSlides } from '../steps/whereabouts';
+import { isSlides, partNamed } from '../steps/whereabouts';
 import { earlierAttempts, hasWork, isExamUnderWay, type LabWork } from './lab-work';
 
 /** Between attempts with equal goals, a passed test decides. Running every lab's test again would take minutes. */
 const PASSED_TEST = 1e-6;
+
+/** Of a result that was made before the student was asked for their name. */
+export const NO_NAME = '';
 
 interface Attempt extends Pick<LabWork, 'world' | 'running' | 'moment' | 'graded'> {
   readonly isChallenge?: boolean;
@@ -40,14 +44,17 @@ export async function gradeAttempts(
   // A result has verdicts, which would help in an exam that is still running.
   if (isExamUnderWay(engine, id, state)) return [];
   const mark = entryOf(progress.marks, id);
+  // A step's result is kept when it passes. Work since that test must not replace it, for it may be the next slides'.
+  const isPart = partNamed(stage.labs.labs, id) !== undefined;
+  const exam = isPart && state.exam && isOutdated(state.exam, { all: state.undo }) ? null : state.exam;
   const attempts = [
     ...earlierAttempts(state).map((step) => ({
       world: stage.factory.without(migrateStored(step)),
       moment: step.moment,
       isChallenge: mark?.challenge,
-      isTested: mark?.examPassed,
+      isTested: !isPart && mark?.examPassed,
     })),
-    { ...state, isChallenge: mark?.attempt === 'challenge', isTested: state.exam?.passed },
+    { ...state, exam, isChallenge: mark?.attempt === 'challenge', isTested: exam?.passed },
   ];
   const sittings = progress.sittings(id, examineeOf(state.learner, state.world));
   const results: KeptResult[] = [];
@@ -150,7 +157,7 @@ export async function mergeResults(store: WorldStore, others: readonly KeptResul
 export function signed(kept: KeptResult, author: Author): KeptResult {
   const result = readAs(resultSchema, kept.text);
   const name = cleanName(author.name);
-  const run =
-    result.run && result.name !== name ? { ...result.run, start: { ...result.run.start, restored: true } } : result.run;
+  const isRenamed = result.name !== NO_NAME && result.name !== name;
+  const run = result.run && isRenamed ? { ...result.run, start: { ...result.run.start, restored: true } } : result.run;
   return { ...kept, text: JSON.stringify(sealed({ ...result, ...author, name, run })) };
 }

@@ -1,8 +1,9 @@
 // A student goes through a lab with steps, and an instructor grades what they hand in.
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { checkResult } from '../../../src/engine/class/check';
 import { type Result, sealed } from '../../../src/engine/class/result';
 import type { Run } from '../../../src/engine/class/run';
+import { type Portfolio, readPortfolio } from '../../../src/engine/portfolio/file';
 import { stageOf } from '../../../src/engine/replay/stage-of';
 import { simulations } from '../../../src/engine/simulations';
 import { packLegs, unpackLegs } from '../../../src/engine/steps/packed-legs';
@@ -34,6 +35,30 @@ test("each exercise is graded on the student's machines, and later destruction c
   await page.enter('lab.open', { lab: 'day--notes' });
   expect((await grade(page, await resultOf(page))).score.passed).toBe(true);
   expect(page.failures).toEqual([]);
+});
+
+test.each([
+  ['destroyed it', 'pcs resource delete spare'],
+  ['changed it without losing a goal', 'pcs property set stonith-timeout=77'],
+])('a work file has the result that passed, although the student has %s there and reloaded', async (_, later) => {
+  const first = await open();
+  await reachLastExercise(first);
+  await first.type(0, NEW_ADDRESS);
+  await first.ask('lab.exam', null);
+  const isKept = async () => (await first.store.read('results'))?.some(({ lab }) => lab === 'day--address');
+  await vi.waitUntil(isKept, 30_000);
+  await first.type(0, later);
+  await first.ask('save', null);
+  await first.engine.close();
+
+  const page = await open(first.store);
+  const { bytes } = (await page.ask('portfolio', ['collect', { name: 'Kim' }, {}, true])) as { bytes: Uint8Array };
+  const { results } = readPortfolio(bytes) as Portfolio;
+  const result: Result = JSON.parse(results.findLast(({ lab }) => lab === 'day--address')?.text ?? '');
+
+  expect(JSON.stringify(result.run?.legs)).not.toContain(later);
+  expect([result.name, result.run?.start.restored]).toEqual(['Kim', undefined]);
+  expect((await grade(page, result)).score.passed).toBe(true);
 });
 
 test('an exercise begins only after its slides, and not if it is done already', async () => {
