@@ -61,6 +61,9 @@ async function begin(engine: Engine, id: string, world: World, origin: Origin): 
   }
 
   await replaceWorld(engine, world, 'reset', origin, null, { keepsWatchers: world.lab?.begun !== undefined });
+  // If the part was open already, these are about the machines that it had.
+  persistence.setExam(null);
+  engine.labSession.forgetHints();
   persistence.learner ??= learner;
   stampOpenPart(engine, 'begunAt');
   await engine.openLab(id);

@@ -142,6 +142,17 @@ test.each([
   expect(await goOn(page, 'day--address')).toEqual([]);
 });
 
+test('catching up in the open exercise drops the test of the machines that it had', async () => {
+  const page = await open();
+  await reachLastExercise(page);
+  await page.type(0, NEW_ADDRESS);
+  await page.ask('lab.exam', null);
+  expect(page.engine.persistence.exam?.passed).toBe(true);
+
+  await page.enter('step.catchUp', { lab: 'day--address', name: COPY });
+  expect(page.engine.persistence.exam).toBeNull();
+});
+
 test('an open editor is named before going on, and a prompt is not', async () => {
   const page = await open();
   await page.type(0, 'true');
