@@ -64,9 +64,13 @@ interface CompareOptions {
   readonly isShifted?: boolean;
 }
 
+/** All steps of a lab have one seed, so only this tells apart the machines that a part began on. */
+const carriedPrintOf = ({ start }: Run) => start.earlier?.at(-1)?.worldPrint;
+
 /** Whether `later` has all the work of `earlier`. */
 export function continues(later: Run | null, earlier: Run | null, { isShifted }: CompareOptions = {}): boolean {
   if (!later || later.start.seed !== earlier?.start.seed) return false;
+  if (carriedPrintOf(later) !== carriedPrintOf(earlier)) return false;
   if (isShifted) return inputOf(later).startsWith(inputOf(earlier));
 
   const steps = stepsOf(later);

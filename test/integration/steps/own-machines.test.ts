@@ -199,6 +199,24 @@ test('a backup brings back a part in which nothing has been typed yet, on the st
   expect(page.engine.persistence.progress.marks['day--notes']?.done).toBe(true);
 });
 
+test('a part that was begun again on other machines is not taken for work that this computer has', async () => {
+  const fileOf = async (page: Workspace) =>
+    ((await page.ask('portfolio', ['collect', { name: 'Kim' }, {}, true])) as { bytes: Uint8Array }).bytes;
+  const home = await open();
+  await home.type(0, 'mkdir notes');
+  await goOn(home, 'day--notes');
+  const school = await open();
+  await school.enter('portfolio', ['merge', await fileOf(home), 'file']);
+
+  await home.enter('lab.open', { lab: 'day--notes--slides' });
+  await home.type(0, 'touch own');
+  await goOn(home, 'day--notes');
+
+  expect(await school.enter('portfolio', ['merge', await fileOf(home), 'file'])).toContainEqual(
+    expect.objectContaining({ lab: 'day--notes', outcome: 'conflict' }),
+  );
+});
+
 test('a part’s start is stored as its difference, and comes back whole from the browser and from a work file', async () => {
   const first = await open();
   await reachLastExercise(first);
