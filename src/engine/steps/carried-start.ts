@@ -1,6 +1,7 @@
 /** The start of a part that was begun on the student's own machines. */
 import type { Lab } from '../../lab/format/model';
-import { canFollow, entered, obstaclesToBegin, obstaclesToLeave } from '../../lab/steps/enter';
+import { entered, obstaclesToBegin, obstaclesToLeave } from '../../lab/steps/enter';
+import { canFollow } from '../../lab/steps/outline';
 import { loadCodeOf } from '../../lab/worlds/store';
 import type { World } from '../../world/world';
 import { reproduceRun } from '../class/reproduce-run';
@@ -71,7 +72,7 @@ export async function carriedStart(stage: Stage, start: Start, port?: LabPort): 
   if (own) return world;
 
   const left = labIn(await stage.lab(end), end);
-  if (!canFollow(left, lab)) throw new ReplayError(`${lab.id} doesn't follow ${left.id}`);
+  if (!canFollow(left.part, lab.part)) throw new ReplayError(`${lab.id} doesn't follow ${left.id}`);
 
   const [obstacle] = [...(await obstaclesToLeave(left, lab, end)), ...(await obstaclesToBegin(lab, world))];
   if (obstacle) throw new ReplayError(`${lab.id} couldn't begin (${obstacle.kind}): ${obstacle.goal.en}`);

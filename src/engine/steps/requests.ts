@@ -3,7 +3,8 @@ import { toolSetOf } from '../../kernel/tool-set';
 import { labPrint } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import type { Verdict } from '../../lab/grading/verdict';
-import { canFollow, entered, type Obstacle, obstaclesToBegin, obstaclesToLeave } from '../../lab/steps/enter';
+import { entered, type Obstacle, obstaclesToBegin, obstaclesToLeave } from '../../lab/steps/enter';
+import { canFollow } from '../../lab/steps/outline';
 import type { World } from '../../world/world';
 import { type Run, runOf } from '../class/run';
 import { worldPrintOf } from '../class/world-print';
@@ -80,7 +81,7 @@ export async function goOn(engine: Engine, id: string): Promise<readonly Obstacl
 
   const left = await labOf(engine, closed.lab?.id ?? null, closed);
   const lab = await labOf(engine, id, closed);
-  if (!canFollow(left, lab)) throw new Error(`${id} doesn't follow ${left.id}`);
+  if (!canFollow(left.part, lab.part)) throw new Error(`${id} doesn't follow ${left.id}`);
 
   const world = entered(lab, closed, run?.start.seed ?? closed.lab?.seed ?? 1);
   const unfinished = await obstaclesToLeave(left, lab, closed);

@@ -19,12 +19,6 @@ export interface Obstacle {
   readonly reason?: Translated;
 }
 
-/** Anybody may go on to later slides. An exercise needs what comes just before it. */
-export function canFollow({ part: from, id }: Lab, { part: to, after }: Lab): boolean {
-  if (!from || !to || from.of !== to.of) return false;
-  return to.kind === 'slides' ? from.position < to.position : id === after;
-}
-
 /** The world as the start of `lab`. It keeps a copy of itself, with which guards and the test compare. */
 export function entered(lab: Lab, world: World, seed: number): World {
   const begun = { ...world, lab: progressAtStart(lab, world, seed) };

@@ -39,6 +39,14 @@ export function ownerOf(id: string): string | undefined {
   return end > 0 ? id.slice(0, end) : undefined;
 }
 
+type Place = Pick<Part, 'of' | 'kind' | 'position'>;
+
+/** Anybody may go on to later slides. An exercise needs what comes just before it. */
+export function canFollow(from: Place | undefined, to: Place | undefined): boolean {
+  if (!from || !to || from.of !== to.of) return false;
+  return to.kind === 'slides' ? from.position < to.position : from.position + 1 === to.position;
+}
+
 export function partsOf({ id: of, steps }: Outlined): Part[] {
   return steps
     .flatMap(({ id: step, title, slides, exercise }) => {

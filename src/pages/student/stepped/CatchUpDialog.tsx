@@ -1,14 +1,13 @@
 import { useState } from 'react';
 import { unusedName } from '../../../engine/clusters/names';
 import { isBegun } from '../../../engine/steps/whereabouts';
-import type { Part } from '../../../lab/steps/outline';
+import { canFollow, type Part } from '../../../lab/steps/outline';
 import { inBoth } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { mayLeaveMachines } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
 import { askToGoOn, catchUp } from './actions';
-import { mayGoOn } from './course-steps';
 import { steppedMessages } from './messages';
 import { closeQuestion, useRefusal } from './state';
 import styles from './stepped.module.css';
@@ -58,7 +57,7 @@ export function CatchUpDialog({ from, to: named, offersStep }: Props) {
         <button type="button" className="button" data-autofocus onClick={closeQuestion}>
           {cancel}
         </button>
-        {hasOwnMachines && mayGoOn(from, to) && !wasRefused && (
+        {hasOwnMachines && canFollow(from, to) && !wasRefused && (
           <button type="button" className="button" onClick={() => void askToGoOn(to)}>
             {t.keepMachines}
           </button>

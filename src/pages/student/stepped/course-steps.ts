@@ -28,7 +28,3 @@ export function courseSteps(parts: readonly Part[], marks: Marks): CourseStep[] 
     return { first: own[0] as Part, begun, state: stateOf(own, begun, marks) };
   });
 }
-
-/** The same rule as the engine's `canFollow`, which needs both labs loaded. */
-export const mayGoOn = (from: Part, to: Part): boolean =>
-  to.kind === 'slides' ? from.position < to.position : from.position + 1 === to.position;
