@@ -211,6 +211,7 @@ steps:
               otherwise: {ko: node1이 아직 클러스터에 합류하지 않았습니다., en: node1 has not joined the cluster yet.}
     exercise:
       lab: drbd-by-hand
+      rebuilds: [drbd9x-utils]
       machines: [node1, node2, node3, node4, host]
       # sdb is shared.
       replace: {/dev/sdb: /dev/vdb}
@@ -448,6 +449,7 @@ steps:
               otherwise: {ko: $node에 아직 httpd가 설치되어 있습니다., en: httpd is still installed on $node.}
     exercise:
       lab: apache-2025
+      rebuilds: [httpd]
       # The last exercise has taken sdd.
       replace: {/dev/sdd: /dev/sde, /dev/sde: /dev/sdf}
       without: [existing]
@@ -476,6 +478,7 @@ steps:
               otherwise: {ko: $node에 아직 dlm이나 vg_gfs2가 있습니다., en: $node still has dlm or vg_gfs2.}
     exercise:
       lab: gfs2-2025
+      rebuilds: [dlm]
       # The last exercise has taken sde.
       replace:
         /dev/sde: /dev/sdf
@@ -514,6 +517,7 @@ steps:
               otherwise: {ko: $node에 아직 tomcat이 설치되어 있습니다., en: tomcat is still installed on $node.}
     exercise:
       lab: tomcat
+      rebuilds: [tomcat]
       without: [existing]
       # It may follow ha_lvm_group, which the web site keeps off node2.
       tolerated:
@@ -553,6 +557,7 @@ steps:
               otherwise: {ko: $node에 아직 postgresql-server가 있거나 /dev/vdc가 비어 있지 않습니다., en: '$node still has postgresql-server, or /dev/vdc is not empty.'}
     exercise:
       lab: pgsql-drbd
+      rebuilds: [postgresql-server]
       # node4 is no member, and all the sd disks are shared.
       replace:
         'node{1..4}': 'node{1..3}'
@@ -597,6 +602,7 @@ steps:
               otherwise: {ko: $node에 아직 mariadb-server가 있거나 /dev/vdd가 비어 있지 않습니다., en: '$node still has mariadb-server, or /dev/vdd is not empty.'}
     exercise:
       lab: mariadb-drbd
+      rebuilds: [mariadb-server]
       # PostgreSQL's mirror has the device and the port, and its solution the group's name.
       replace:
         'node{1..4}': 'node{1..3}'

@@ -5,6 +5,7 @@
 import { AUTHKEY } from '../../corosync/authkey';
 import { COROSYNC_CONF } from '../../corosync/config';
 import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
 import { bytesOf, textOf } from '../../machine/bytes';
 import { exists, readFileIfThere } from '../../machine/files';
 import { CodecError, isPackedBy, unpackWith } from '../../programs/text/archive/codec';
@@ -53,13 +54,6 @@ interface Thing {
 
 const THINGS: ReadonlyMap<string, Thing> = new Map([
   [
-    'pcs',
-    {
-      marksOn: ({ packages: { pcs } }) => (pcs ? [String(pcs.installedAt)] : []),
-      existedIn: ({ epoch, now }, installedAt) => Number(installedAt) < epoch + now,
-    },
-  ],
-  [
     'cluster',
     {
       marksOn: (machine) => (exists(machine, COROSYNC_CONF) ? [readFileIfThere(machine, AUTHKEY) ?? ''] : []),
@@ -69,10 +63,21 @@ const THINGS: ReadonlyMap<string, Thing> = new Map([
   ['backstores', { marksOn: ({ lio }) => lio?.backstores.map(({ serial }) => serial) ?? [], existedIn: isAnywhereIn }],
 ]);
 
+const packageNamed = (name: string): Thing => ({
+  marksOn({ packages }) {
+    const installed = entryOf(packages, name);
+    return installed ? [String(installed.installedAt)] : [];
+  },
+  existedIn: ({ epoch, now }, installedAt) => Number(installedAt) < epoch + now,
+});
+
+/** Any other name than that of a thing above is a package's. */
+export const namesPackage = (name: string): boolean => !THINGS.has(name);
+
 /** A checkpoint has no work of the student's, so nothing can be brought back there. */
 export function isBroughtBack(world: World, name: string): boolean {
-  const [thing, start] = [THINGS.get(name), world.lab?.begun];
-  if (!thing || !start) return false;
+  const [thing, start] = [THINGS.get(name) ?? packageNamed(name), world.lab?.begun];
+  if (!start) return false;
 
   const marksIn = ({ machines }: World) => Object.values(machines).flatMap(thing.marksOn);
   const inSight = marksIn(start);

@@ -1,11 +1,15 @@
 /** Proves a lab with steps: each part from its checkpoint, which is where the solutions before it end. */
+import { catalogue, debianCatalogue } from '../../machine/packages/catalogue';
+import { offerDebianPackages } from '../../programs/families';
 import { Catalogue } from '../catalogue';
+import { namesPackage } from '../expressions/brought-back';
 import type { LabFiles } from '../format/files';
 import { unknown } from '../format/mistakes';
 import { LabError, type Problem } from '../format/problem';
 import { type CheckOptions, checkLab } from '../prover/check';
 import { DEMANDS, type Demand } from '../prover/demands';
 import { type Finding, findingOf, type Proof, ProofLog } from '../prover/finding';
+import { STEPS } from './messages';
 import type { Part } from './outline';
 import { ownPathsOf, partFiles, pathOf } from './part-files';
 import { readSteppedLab, type SteppedLab } from './stepped-lab';
@@ -45,12 +49,27 @@ export async function checkSteps(files: LabFiles, options: StepsOptions): Promis
   return log.proofOf(options.id ?? '');
 }
 
+/** A misspelt package would leave its guard without effect. */
+async function unknownPackagesIn({ file, source }: SteppedLab): Promise<Problem[]> {
+  await offerDebianPackages();
+  const isUnknown = (name: string) => namesPackage(name) && !catalogue.has(name) && !debianCatalogue.has(name);
+
+  return file.steps.flatMap(({ exercise }, step) =>
+    (exercise?.rebuilds ?? []).flatMap((name, at) =>
+      isUnknown(name) ? source.problem(['steps', step, 'exercise', 'rebuilds', at], STEPS.noPackage(name)) : [],
+    ),
+  );
+}
+
 async function proveParts(files: LabFiles, options: StepsOptions, log: ProofLog): Promise<void> {
   const stepped = readSteppedLab(files);
   const ids = stepped.file.steps.map(({ id }) => id);
   const strangers = options.steps?.filter((id) => !ids.includes(id)) ?? [];
-  if (strangers.length > 0)
-    throw new LabError(strangers.map((id) => stepped.source.problem(['steps'], unknown('value', id, ids))));
+  const problems = [
+    ...strangers.map((id) => stepped.source.problem(['steps'], unknown('value', id, ids))),
+    ...(await unknownPackagesIn(stepped)),
+  ];
+  if (problems.length > 0) throw new LabError(problems);
 
   const filesOf = new Map<string, LabFiles>();
   for (const part of stepped.parts)

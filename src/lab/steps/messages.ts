@@ -35,6 +35,11 @@ export const STEPS = {
       ko: [`${lab} 실습에 없는 내용입니다: ${text}`, '고치거나 지웁니다.'],
       en: [`${lab} has no ${text}`, 'correct it, or take it out'],
     }),
+  noPackage: (name: string) =>
+    say({
+      ko: [`알 수 없는 패키지입니다: ${name}`, 'cluster, backstores 또는 패키지 이름을 씁니다.'],
+      en: [`there is no package ${name}`, 'write cluster, backstores or the name of a package'],
+    }),
   noLab: (field: string) =>
     say({
       ko: [`${field} 필드에는 lab 필드가 필요합니다.`, '가져올 실습을 lab에 쓰거나 이 필드를 지웁니다.'],
@@ -47,15 +52,12 @@ export const EARLIER_GOAL: Translated = {
   en: 'What you built earlier goes on working.',
 };
 
-export const REBUILDS = {
-  goal: {
-    ko: '시연에서 만든 것을 되살리지 않습니다.',
-    en: "You don't bring back what the demonstration built.",
-  },
-  pcs: {
-    ko: '연습문제를 시작하기 전에 pcs를 설치한 머신을 되살렸습니다.',
-    en: 'A machine was brought back on which pcs had been installed before the exercise.',
-  },
+export const REBUILDS_GOAL: Translated = {
+  ko: '시연에서 만든 것을 되살리지 않습니다.',
+  en: "You don't bring back what the demonstration built.",
+};
+
+export const BROUGHT_BACK = {
   cluster: {
     ko: '연습문제를 시작하기 전에 만든 클러스터를 되살렸습니다.',
     en: 'A cluster from before the exercise was brought back.',
@@ -64,7 +66,11 @@ export const REBUILDS = {
     ko: '연습문제를 시작하기 전에 만든 백스토어를 되살렸습니다.',
     en: 'A backstore from before the exercise was brought back.',
   },
-} satisfies Record<string, Translated>;
+  package: (name: string): Translated => ({
+    ko: `연습문제를 시작하기 전에 ${name} 패키지를 설치한 머신을 되살렸습니다.`,
+    en: `A machine was brought back on which ${name} had been installed before the exercise.`,
+  }),
+};
 
 export const REBUILDS_HINT = {
   nudge: {

@@ -34,9 +34,9 @@ const exercise = z.extend(z.partial(judged), {
     en: "That lab's goals that are needed but earn no points, and so may be met before the exercise begins.",
     ko: '그 실습의 목표 중 필요하지만 점수는 없는 것입니다. 연습을 시작하기 전에 이미 이루어져 있어도 됩니다.',
   }),
-  rebuilds: optional(list(z.enum(['pcs', 'cluster', 'backstores']), 1), {
-    en: 'What the exercise repeats of the demonstration. If one from before the exercise is brought back, nothing earns points.',
-    ko: '시연에서 만든 것 중 이 연습에서 다시 만들 것입니다. 연습 전에 만든 것을 되살리면 점수를 받지 못합니다.',
+  rebuilds: optional(list(z.string().check(z.regex(/^[\w.+-]+$/)), 1), {
+    en: 'What the exercise repeats of the demonstration: cluster, backstores or the name of a package. If one from before the exercise is brought back, nothing earns points.',
+    ko: '시연에서 만든 것 중 이 연습에서 다시 만들 것입니다. cluster, backstores 또는 패키지 이름을 씁니다. 연습 전에 만든 것을 되살리면 점수를 받지 못합니다.',
   }),
   ends: optional(z.union([z.literal('all'), list(resource)]), {
     en: 'The earlier services that the exercise may end, or all. The others must go on working.',

@@ -92,6 +92,7 @@ test.each([
   ['without: [tidy]', 'unscored: [tdy]', /^lab\.yaml:21: .*spare-address has no tdy/],
   ['id: address', 'id: notes', /^lab\.yaml:14: /],
   ['id: address', 'id: my--address', /^lab\.yaml:14: /],
+  ['ends: all', 'rebuilds: [clustre]', /^lab\.yaml:12: .*no package clustre/],
   ['ends: all', 'end: all', /^lab\.yaml:12: .*write ends/],
 ])('the mistake of writing %s as %s is named with its line', async (right, wrong, message) => {
   const { problems } = await check({ 'day/lab.yaml': DAY_YAML.replace(right, wrong) });

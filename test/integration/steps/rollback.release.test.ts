@@ -10,6 +10,7 @@ import { play } from '../../../src/lab/prover/play';
 import { entered, obstaclesToBegin, obstaclesToLeave } from '../../../src/lab/steps/enter';
 import { expandRanges, parseScript } from '../../../src/simulation/scripts/script';
 import type { World } from '../../../src/world/world';
+import { DAY_YAML, dayCatalogue } from './day';
 
 const course = labCatalogue();
 const SLOW = { timeout: 600_000 };
@@ -65,6 +66,26 @@ const after = async ({ slides, exercise, shown }: Step, before: string, script: 
 const onAll = (command: string) => `host# for n in node{1..4}; do virsh ${command}; done\n`;
 const SNAPSHOT = onAll('snapshot-create-as $n demo');
 const REVERT = `${onAll('snapshot-revert $n demo --running')}host# sleep 60\n`;
+
+test('any package shows a demonstration that is brought back, and may be installed again', SLOW, async () => {
+  const day = dayCatalogue({ 'day/lab.yaml': DAY_YAML.replace('ends: all', 'ends: all\n      rebuilds: [zip]') });
+  const [slides, exercise] = [await day.load('day--notes--slides'), await day.lab('day--notes')];
+  const world = await typed(
+    slides.lab,
+    await slides.start(1),
+    `node1# mkdir notes; touch notes/today; dnf -y install zip
+host# virsh snapshot-create-as node1 demo
+node1# rm notes/today; dnf -y remove zip`,
+  );
+  const pointsFor = async (script: string) => {
+    const { met, points } = await attempt(slides.lab, exercise, world, script);
+    expect(met).toContain('note');
+    return points;
+  };
+
+  expect(await pointsFor('host# virsh snapshot-revert node1 demo --running; sleep 60')).toBe(0);
+  expect(await pointsFor('node1# touch notes/today; dnf -y install zip')).toBe(1);
+});
 
 describe('cluster', SLOW, () => {
   const step = stepOf('cluster', '# Roll back.');
