@@ -99,6 +99,8 @@ test('the instructor’s copy of a cluster goes on from the world that the serve
   const member = network.store.join('Kim');
   const page = await open();
   const school = await browserOf(page, network, member);
+  // All tests share the ends in memory, and another one may have typed the same at the same times.
+  await page.type(0, 'echo confirmed');
   await reachLastExercise(page);
   await school.flush();
   await page.type(0, 'echo later >> own');
