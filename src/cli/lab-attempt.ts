@@ -31,6 +31,7 @@ interface Attempt {
 type Reporter = (
   attempt: Attempt,
   language: Language,
+  isJson: boolean,
 ) => Promise<{ json: unknown; lines: readonly string[]; status: number }>;
 
 /** Runs a verb of `quorate lab` that takes a lab, and a script or a student's result. */
@@ -59,7 +60,7 @@ export async function reportOnAttempt(verb: string, args: readonly string[], rep
   try {
     const files = await read();
     const attempt = await (isResult(text) ? ofResult(files, text, language) : ofScript(files));
-    const { json, lines, status } = await report(attempt, language);
+    const { json, lines, status } = await report(attempt, language, values.json);
     process.stdout.write(`${values.json ? JSON.stringify(json) : lines.map(printable).join('\n')}\n`);
     return status;
   } catch (error) {

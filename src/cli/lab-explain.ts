@@ -6,10 +6,10 @@ import { reportOnAttempt } from './lab-attempt';
 
 /** `quorate lab explain`. Exits with 0 if nothing fails, and with 1 if something does. */
 export const explainLab = (args: readonly string[]): Promise<number> =>
-  reportOnAttempt('explain', args, async ({ lab, work, present }, language) => {
+  reportOnAttempt('explain', args, async ({ lab, work, present }, language, isJson) => {
     const replay = await Replay.of(lab, work);
     const question = await firstQuestion(lab, await (present ? cameToRest(lab, present) : replay.end()));
-    const explanation = question && (await explain(replay, question, { present }));
+    const explanation = question && (await explain(replay, question, { present, checksRepair: isJson }));
 
     const lines = explanation ? reportOf(explanation, language) : [MESSAGES.nothingFails[language]];
     return { json: explanation, lines, status: explanation ? 1 : 0 };

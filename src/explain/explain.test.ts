@@ -35,7 +35,11 @@ const FILES = {
 async function explained(script: string, files: Record<string, string> = FILES, hasSolution = true) {
   const lab = readLab(null, files);
   const work = workOfScript(await startWorld('bare', 1), expandRanges(parseScript(script)));
-  return explain(await Replay.of(hasSolution ? lab : { ...lab, solutions: [] }, work), { goal: 'page' });
+  return explain(
+    await Replay.of(hasSolution ? lab : { ...lab, solutions: [] }, work),
+    { goal: 'page' },
+    { checksRepair: true },
+  );
 }
 
 async function slipIn(script: string, hasSolution = true) {

@@ -27,6 +27,8 @@ export interface ExplainOptions {
   /** Receives the explanation before its hint is tried. */
   readonly onCause?: (explanation: Explanation) => void;
   readonly withoutRepair?: boolean;
+  /** Also finds out `isRepaired`, which no card shows. For a trial, that plays the whole trial once more. */
+  readonly checksRepair?: boolean;
 }
 
 /** The first thing that is wrong with a world: a required goal, a trial of the exam, or another goal that is no optional question. Null if nothing is. */
@@ -87,7 +89,7 @@ async function explainFailure(inquiry: Inquiry, options: ExplainOptions): Promis
   if (options.withoutRepair) return explanation;
 
   options.onCause?.(explanation);
-  return withNextHint(explanation, inquiry);
+  return withNextHint(explanation, inquiry, options.checksRepair);
 }
 
 /** Makes the card of a failure in the student's work. Null if nothing fails. */

@@ -39,7 +39,7 @@ export interface Explanation {
   readonly trials: readonly string[];
   /** The commands of the next hint. Null if it has none; absent until they are tried. */
   readonly repair?: readonly Command[] | null;
-  /** In a copy, the goal was met or the trial was passed right after those commands. A disaster isn't played for this. */
+  /** In a copy, the goal was met or the trial was passed right after those commands. Only with `checksRepair`; a disaster isn't played. */
   readonly isRepaired?: boolean;
   /** The goal is a question. It gets no cause, since that would be its answer. */
   readonly isQuestion?: true;

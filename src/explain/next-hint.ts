@@ -52,7 +52,11 @@ function repairOf({ nudge, diagnosis, command, instruction, ladder }: Advice, id
   };
 }
 
-export async function withNextHint(explanation: Explanation, inquiry: Inquiry): Promise<Explanation> {
+export async function withNextHint(
+  explanation: Explanation,
+  inquiry: Inquiry,
+  checksRepair = false,
+): Promise<Explanation> {
   const { subject, cause, cards } = explanation;
   const world = reopened(inquiry.world);
   const undoBefore = cause?.undoBefore;
@@ -69,6 +73,6 @@ export async function withNextHint(explanation: Explanation, inquiry: Inquiry): 
     ...explanation,
     cards: cards.map((card) => ({ ...card, repair })),
     repair: repair?.commands.length ? repair.commands : null,
-    isRepaired: change ? await isRepairedBy(change, inquiry, world) : false,
+    ...(checksRepair && { isRepaired: change ? await isRepairedBy(change, inquiry, world) : false }),
   };
 }

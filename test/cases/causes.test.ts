@@ -50,6 +50,13 @@ test("a volume's file system is looked at where the volume is active", RELEASE_O
   expect(shown?.stdout).toMatch(/ha_lvm_lv_sdc +xfs/);
 });
 
+test('--json tells whether the hint has met the goal', RELEASE_ONLY, async () => {
+  const script = temporaryFile('attempt.sh', 'node1# true\n');
+  const { stdout } = await quorate('lab', 'explain', 'acl', script, '--json');
+
+  expect(JSON.parse(stdout)).toMatchObject({ repair: [expect.anything()], isRepaired: expect.any(Boolean) });
+});
+
 test("a question's answer is not given away", RELEASE_ONLY, async () => {
   const solution = readFileSync(new URL('../../labs/cluster-logging/solution.sh', import.meta.url), 'utf8');
   const [line = '', answer = ''] = /^.*lab answer \w+ (.+)$/m.exec(solution) ?? [];

@@ -30,5 +30,7 @@ test('long work is replayed before a hint is asked for, and a slip at the seam i
   const reports: ExplainReport[] = [];
   for (const order of orders) await runOrder(order, stage, (report) => void reports.push(report));
   expect(reports.filter((report) => 'error' in report)).toEqual([]);
-  expect(reports.at(-1)).toMatchObject({ explanation: { cause: { lines: [{ number: 60 }] }, isRepaired: true } });
+  expect(reports.at(-1)).toMatchObject({
+    explanation: { cause: { lines: [{ number: 60 }] }, repair: [{ text: expect.stringContaining('passwd') }] },
+  });
 });
