@@ -118,6 +118,19 @@ describe("the lab's next hint", () => {
     expect(await explained('node1# true\n', filesWith({}))).toMatchObject({ repair: null, isRepaired: false });
   });
 
+  test("doesn't answer an open question", async () => {
+    const goals = [
+      { id: 'count', text: 'How many?', checks: [{ answer: '2250', otherwise: 'Count again.' }] },
+      ...LAB.goals,
+    ];
+    const type = 'touch /root/seen; lab answer count 2250';
+    const hint = { goal: 'count', nudge: 'Count them.', diagnosis: 'There are many.', command: { ...command, type } };
+    const explanation = await explained(UNFINISHED, filesWith({ goals, hints: [hint] }));
+
+    expect(explanation?.subject.id).toBe('page');
+    expect(JSON.stringify(explanation)).not.toContain('2250');
+  });
+
   test('stays locked', async () => {
     const explanation = await explained(UNFINISHED, filesWith({ locked: ['hints'] }));
 

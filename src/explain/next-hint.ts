@@ -8,7 +8,6 @@ import type { CardRepair } from './card';
 import type { Explanation } from './explanation';
 import { type Inquiry, inquiryInto } from './inquiry';
 import { MESSAGES } from './messages';
-import { isAnswer } from './work/line';
 import { cameToRest } from './work/replay';
 
 /** The goals don't know of all that a student keeps on a disk. */
@@ -24,8 +23,9 @@ async function adviceOn({ work: { lab }, subject }: Inquiry, world: World, id: s
   const isDiagnosed = !lab.hasHints && lab.findsCauses && 'goal' in subject;
   const advice = await (isDiagnosed ? adviceFor : nextHint)(lab, world, id);
 
-  // The hint of an earlier question would give away its answer.
-  return advice?.command && isAnswer({ command: advice.command.text }) ? null : advice;
+  // The hint of an open question would give away its answer.
+  const isForQuestion = lab.goals.some((goal) => goal.question && goal.id === advice?.ladder?.goal);
+  return isForQuestion || advice?.command?.text.includes('lab answer ') ? null : advice;
 }
 
 async function isRepairedBy(command: Command, { work, subject }: Inquiry, world: World): Promise<boolean> {
