@@ -69,7 +69,12 @@ async function blameFor(inquiry: Inquiry, beforeReplay: () => void | Promise<voi
 async function explainFailure(inquiry: Inquiry, options: ExplainOptions): Promise<Explanation> {
   const { subject } = inquiry;
   if ('goal' in subject && subject.goal.question)
-    return { ...explanationOf(inquiry, await observationOf(inquiry)), isQuestion: true };
+    return {
+      ...explanationOf(inquiry, await observationOf(inquiry)),
+      repair: null,
+      isRepaired: false,
+      isQuestion: true,
+    };
 
   let replays = 0;
   const beforeReplay = () => {

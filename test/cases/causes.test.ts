@@ -65,6 +65,9 @@ test("a question's answer is not given away", RELEASE_ONLY, async () => {
   const { rc, stdout } = await quorate('lab', 'explain', 'cluster-logging', script);
   expect([rc, stdout]).toEqual([1, expect.stringContaining('This goal is a question')]);
   expect(stdout).not.toContain(answer);
+
+  const json = await quorate('lab', 'explain', 'cluster-logging', script, '--json');
+  expect(JSON.parse(json.stdout)).toMatchObject({ isQuestion: true, repair: null, isRepaired: false });
 });
 
 test('an optional question is no failure, and its answer is not given away either', RELEASE_ONLY, async () => {
