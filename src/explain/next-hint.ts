@@ -35,9 +35,16 @@ async function isRepairedBy(command: Command, { work, subject }: Inquiry, world:
   return after !== null && (await inquiryInto(work, subject, await cameToRest(work.lab, after))) === null;
 }
 
-function repairOf({ nudge, diagnosis, command, instruction, ladder }: Advice, id: string): CardRepair {
+/** A latent goal's hints serve every trial. */
+function isForOtherGoal({ ladder }: Advice, { work: { lab }, subject }: Inquiry): boolean {
+  if (!ladder) return false;
+  if ('goal' in subject) return ladder.goal !== subject.goal.id;
+
+  return ladder.goal !== subject.trial.id && !lab.goals.some(({ id, latent }) => latent && id === ladder.goal);
+}
+
+function repairOf({ nudge, diagnosis, command, instruction }: Advice, isForOther: boolean): CardRepair {
   const eraser = ERASES.exec(command?.text ?? '')?.[0];
-  const isForOther = ladder !== undefined && ladder.goal !== id;
   const sentences = [
     isForOther ? MESSAGES.comesFirst : undefined,
     diagnosis,
@@ -67,7 +74,7 @@ export async function withNextHint(
   const advice = isLost ? null : await adviceOn(inquiry, world, subject.id);
   const change = advice?.onlyLooks ? undefined : advice?.command;
 
-  const hint = advice ? repairOf(advice, subject.id) : undefined;
+  const hint = advice ? repairOf(advice, isForOtherGoal(advice, inquiry)) : undefined;
   const repair = undoBefore && !change ? { text: MESSAGES.undo, commands: [], undoBefore } : hint;
   return {
     ...explanation,
