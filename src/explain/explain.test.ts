@@ -131,6 +131,13 @@ describe("the lab's next hint", () => {
     expect(JSON.stringify(explanation)).not.toContain('2250');
   });
 
+  test('warns if it erases a folder', async () => {
+    const erasing = [{ ...hints[0], command: { ...command, type: `rm -rf /srv/old; ${command.type}` } }];
+    const explanation = await explained(UNFINISHED, filesWith({ hints: erasing }));
+
+    expect(explanation?.cards[0]?.repair?.text.en).toContain('`rm -rf` erases');
+  });
+
   test('stays locked', async () => {
     const explanation = await explained(UNFINISHED, filesWith({ locked: ['hints'] }));
 

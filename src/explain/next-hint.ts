@@ -12,7 +12,7 @@ import { cameToRest } from './work/replay';
 
 /** The goals don't know of all that a student keeps on a disk. */
 const ERASES =
-  /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|nmcli con delete|rm -f|mklabel|create-md|primary --force)/;
+  /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|nmcli con delete|rm -r?f|mklabel|create-md|primary --force)/;
 
 /** Hints end with the work, but its result still has them. */
 const reopened = (world: World): World =>
