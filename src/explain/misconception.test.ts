@@ -56,6 +56,18 @@ test('an effect of two lines shows both', async () => {
   expect(await cardFor(work, { command: 'echo' })).toEqual({ rule: TEXT, lines: [1, 3] });
 });
 
+test('a line that was taken back is not shown', async () => {
+  const work = 'node1# echo 1 > /tmp/a\nnode1# rm -f /tmp/a\nnode1# echo 2 > /tmp/a\n';
+
+  expect(await cardFor(work, { command: 'echo' })).toEqual({ rule: TEXT, lines: [3] });
+});
+
+test('a line stays to blame if its effect is only out of view for a while', async () => {
+  const work = 'node1# echo 1 > /tmp/a\nnode1# mv /tmp/a /tmp/b\nnode1# echo look\nnode1# mv /tmp/b /tmp/a\n';
+
+  expect(await cardFor(work, { command: 'echo' })).toEqual({ rule: TEXT, lines: [1] });
+});
+
 test('a misspelled command that has the same effect goes first', async () => {
   const card = await cardFor('node1# touch /rot/a\n', { when: "file('node1', '/root/a') == ''" });
 

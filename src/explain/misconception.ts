@@ -5,16 +5,35 @@ import type { Blame, Quote } from './blame';
 import type { Inquiry } from './inquiry';
 import { sentencesOf } from './seen/heading';
 import type { Line } from './work/line';
-import type { Replay } from './work/replay';
+import type { PlayedLine, Replay } from './work/replay';
 
-/** The lines that contain the entry's `command`. A later restart of the cluster only brings the effect back into view. */
-function matchedLines({ isIn }: Misconception, command: string, { played }: Replay): Line[] {
-  const first = played.findIndex(({ after }) => isIn(after));
-  const typed = played.filter(({ line, status }) => status === 0 && line.command.includes(command));
-  const before = first < 0 ? typed : typed.filter((each) => played.indexOf(each) <= first);
-  const effective = before.filter(({ hasEffect }) => hasEffect);
+/** For each time that the effect came about, the lines since it was last there. It may have come after the last line. */
+function onsetsOf({ isIn }: Misconception, { played }: Replay): PlayedLine[][] {
+  const onsets: PlayedLine[][] = [];
+  let since: PlayedLine[] = [];
+  let wasThere = false;
 
-  return (effective.length > 0 ? effective : before.slice(-1)).map(({ line }) => line);
+  for (const each of played) {
+    const isThere = isIn(each.after);
+    since.push(each);
+    if (isThere && !wasThere) onsets.push(since);
+    if (isThere) since = [];
+    wasThere = isThere;
+  }
+  return wasThere ? onsets : [...onsets, since];
+}
+
+/**
+ * The lines with the entry's `command` that last brought its effect about. Earlier ones have been taken back, and a
+ * restart of the cluster only brings the effect back into view.
+ */
+function matchedLines(idea: Misconception, command: string, work: Replay): Line[] {
+  const typed = onsetsOf(idea, work).map((lines) =>
+    lines.filter(({ line, status }) => status === 0 && line.command.includes(command)),
+  );
+  const effective = typed.map((lines) => lines.filter(({ hasEffect }) => hasEffect));
+
+  return (effective.findLast(({ length }) => length > 0) ?? typed[0]?.slice(-1) ?? []).map(({ line }) => line);
 }
 
 function quotesOf(lines: readonly Line[], command: string): Quote[] {
