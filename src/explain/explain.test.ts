@@ -71,6 +71,14 @@ test('a refused line is quoted with its error', async () => {
   expect((await slipIn(SOLUTION.replace('chmod', 'chmodd')))?.note).toMatch(/command not found.*Try `chmod`/);
 });
 
+test("a program's name that was typed again rightly is no slip", async () => {
+  const files = { ...FILES, 'en.md': `${FILES['en.md']} Look with \`stat\`.` };
+  const script = SOLUTION.replace('node1-2# chmod', 'node2# chmod 640 /srv/site/index\nnode1# stta /srv/site && chmod');
+
+  expect((await explained(script, files))?.cause?.lines).toMatchObject([{ word: 'stta' }]);
+  expect((await explained(`${script}node1# stat /srv/site\n`, files))?.cause).toBeNull();
+});
+
 test.each([
   ['unfinished work', 'node1-2# mkdir /srv/site\n'],
   ['a line that another node lacks', SOLUTION.replace('node1-2# echo', 'node1# echo')],

@@ -11,6 +11,7 @@ import { failureIn, isCostly, keepsChecks } from '../subject';
 import { isSamePlace } from '../words/likeness';
 import { hasValue, verbOf } from '../words/tokens';
 import { experiment } from '../work/experiment';
+import type { Line } from '../work/line';
 import type { PlayedLine, Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
 import type { Candidate } from './candidates';
@@ -36,10 +37,12 @@ function replayWith({ replaced }: Candidate, work: Replay): Promise<Replay | nul
 }
 
 /** A later line of the same program may have saved the right word, and not applied it yet. */
-function isRetyped({ own, correction: { to } }: Candidate, { played }: Replay): boolean {
-  const programOf = ({ line }: PlayedLine) => verbOf(line.command).split(' ')[0];
-  const isRetry = (later: PlayedLine) =>
-    later.status === 0 && isSamePlace(later.line, own.line) && programOf(later) === programOf(own);
+function isRetyped({ own, correction: { to }, replaced }: Candidate, { played }: Replay): boolean {
+  const programOf = ({ command }: Line) => verbOf(command).split(' ')[0];
+  // The slip may be in the program's name.
+  const corrected = replaced.get(own.line) ?? own.line;
+  const isRetry = ({ line, status }: PlayedLine) =>
+    status === 0 && isSamePlace(line, corrected) && programOf(line) === programOf(corrected);
 
   const later = played.slice(played.indexOf(own) + 1).filter(isRetry);
   return to.length >= TELLING_LENGTH && later.some(({ line }) => hasValue(line.command, to));
