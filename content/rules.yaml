@@ -2,6 +2,7 @@
 # Patterns are regular expressions for the whole text, in any case. The first rule that fits is shown.
 
 # `key` and `has` match a fact (src/lab/effects) and its present value. A slip has made that fact, or the finding names it.
+# A score of seven digits is infinite.
 facts:
   - key: property stonith-enabled
     has: false|no|n|off|0
@@ -48,10 +49,10 @@ facts:
   - key: constraint order \S+ \S+
     has: .*symmetrical=false.*
     chapter: constraint
-    ko: "`symmetrical=false`이면 순서가 시작에만 적용되고 역순 중지에는 적용되지 않습니다."
-    en: With `symmetrical=false`, an order covers only the start, and not the stop in reverse.
+    ko: "`symmetrical=false`이면 순서가 명시한 작업에만 적용됩니다. 예를 들어 시작 순서는 역순 중지에 적용되지 않습니다."
+    en: With `symmetrical=false`, an order covers only the actions that it names. An order of starts then says nothing of the stops.
 
-  - key: constraint other order .+
+  - key: constraint other order (?!.*(action|kind|score)=).+
     has: .+
     chapter: constraint
     ko: 순서 제약 조건의 세트는 차례로 시작하며, `sequential=false`가 없으면 세트 안의 멤버도 차례로 시작합니다.
@@ -64,7 +65,7 @@ facts:
     en: A colocation of `-INFINITY` holds even on the last node, so the dependent resource stops. A finite score yields.
 
   - key: constraint colocation \S+ \S+
-    has: score=-?\d+
+    has: score=-?\d{1,6}
     chapter: constraint
     ko: 유한한 코로케이션 점수는 선호일 뿐이며, 실행 중인 리소스를 옮기려면 스티키니스보다 커야 합니다.
     en: A finite colocation score is only a preference, and must outweigh stickiness to move a running resource.
@@ -82,7 +83,7 @@ facts:
     en: "`-INFINITY`, which `ban` and a plain `avoids` set, holds even for the last node. Without a lifetime, it stays until removed."
 
   - key: constraint location \S+ \S+
-    has: score=-\d+
+    has: score=-\d{1,6}
     chapter: constraint
     ko: 총점이 음수인 노드에서는 리소스가 실행될 수 없지만, 유한한 점수는 스티키니스나 다른 선호로 상쇄될 수 있습니다.
     en: A resource can't run where its total score is negative, but stickiness or a preference can outweigh a finite score.
@@ -90,8 +91,8 @@ facts:
   - key: constraint location \S+ \S+
     has: score=INFINITY
     chapter: score
-    ko: "`prefers`의 기본 점수인 `INFINITY`는 유한한 스티키니스를 모두 이기므로, 노드가 돌아올 때마다 리소스도 돌아갑니다."
-    en: "`INFINITY`, the default score of `prefers`, outweighs any finite stickiness: the resource returns whenever that node does."
+    ko: "`prefers`의 기본 점수인 `INFINITY`는 유한한 스티키니스를 모두 이깁니다. 그런 스티키니스로는 리소스가 그 노드로 돌아가는 것을 막지 못합니다."
+    en: "`INFINITY`, the default score of `prefers`, outweighs any finite stickiness, which then doesn't keep the resource from returning to that node."
 
   - key: (meta|default) target-role
     has: stopped
@@ -112,16 +113,10 @@ facts:
     en: "`on-fail=standby` moves all resources off the node, but doesn't fence it."
 
   - key: (acl|role) .+
-    has: .*write.*
+    has: (.+, )?write( .+)?
     chapter: acl
     ko: "`write` 권한은 선택한 요소와 그 안의 모든 것을 바꿀 수 있게 합니다. `read`는 보여 주기만 합니다."
     en: "`write` lets a user change the selected element and everything inside it. `read` only shows it."
-
-  - key: drbd \S+ connection
-    has: StandAlone
-    chapter: drbd-cluster
-    ko: "`StandAlone` 상태에서는 스스로 다시 연결하지 않습니다. 스플릿 브레인 뒤에는 한쪽이 `--discard-my-data`로 연결해야 합니다."
-    en: A `StandAlone` side never reconnects by itself. After a split brain, one side must connect with `--discard-my-data`.
 
 # `error` matches what a line with a slip has printed.
 errors:
@@ -147,8 +142,8 @@ errors:
 
   - error: "Error: .*already exists.*"
     chapter: resource
-    ko: 같은 것을 다시 만들어도 대체되지 않습니다. 기존 것을 수정하거나 먼저 삭제해야 합니다.
-    en: Creating something again doesn't replace it. Update the existing one, or delete it first.
+    ko: 같은 것을 두 번 만들 수는 없습니다. 다시 만들어도 기존 것이 대체되지 않습니다.
+    en: Nothing can be created twice, and creating it again doesn't replace it.
 
   - error: "Error: .*(Agent .* is not installed|Unable to find agent).*"
     chapter: resource
