@@ -46,7 +46,7 @@ export function failureIn(check: Check | Trial, world: World): Promise<Failure |
   return failure;
 }
 
-export const holdsEntirely = (standing: Standing): boolean => [...standing.values()].every((failure) => !failure);
+const holdsEntirely = (standing: Standing): boolean => [...standing.values()].every((failure) => !failure);
 
 /** Runs a subject's checks. The slow ones are tried only if all others pass, and then up to the first that fails. */
 export async function standingOf(subject: Subject, world: World): Promise<Standing> {

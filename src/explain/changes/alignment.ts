@@ -2,10 +2,9 @@
 
 import { pcsForm } from '../../simulation/scripts/pcs-form';
 import { isSamePlace, Likeness } from '../words/likeness';
-import { namesIn, pathsIn, renamed, settingOf, verbOf, wordsOf } from '../words/tokens';
+import { namesIn, renamed, settingOf, wordsOf } from '../words/tokens';
 import type { Line } from '../work/line';
 import type { PlayedLine } from '../work/replay';
-import { saveOf } from '../work/saves';
 
 /** Lines that are less alike have nothing to do with each other. */
 const RELATED = 0.4;
@@ -15,42 +14,26 @@ const IDENTITY_WEIGHT = 0.2;
 export interface Match {
   readonly own: PlayedLine;
   readonly step: Line;
-  /** `loose`: the line may just as well have another purpose. */
-  readonly fit: 'exact' | 'close' | 'loose';
+  readonly isExact: boolean;
 }
 
 export interface Alignment {
   /** The solution, in the student's names. */
   readonly steps: readonly Line[];
   readonly matches: readonly Match[];
-  /** The steps that no line stands for. */
-  readonly missing: readonly Line[];
-  /** The student's names by the solution's. */
-  readonly names: ReadonlyMap<string, string>;
-  readonly likeness: Likeness;
 }
 
-export const withNames = (step: Line, names: Alignment['names']): Line => ({
+const withNames = (step: Line, names: ReadonlyMap<string, string>): Line => ({
   ...step,
   command: [...names].reduce((command, [from, to]) => renamed(command, from, to), step.command),
 });
 
-/** `fixed` has the names that the solution keeps, whatever the student's. */
-export function align(
-  work: readonly PlayedLine[],
-  solution: readonly Line[],
-  fixed: readonly string[] = [],
-): Alignment {
+export function align(work: readonly PlayedLine[], solution: readonly Line[]): Alignment {
   const likeness = new Likeness([...work.map(({ line }) => line), ...solution]);
   const names = ownNames(work, matchesOf(work.flatMap(crmCommandsOf), solution, likeness));
-  for (const name of fixed) names.delete(name);
 
   const steps = solution.map((step) => withNames(step, names));
-  const matches = matchesOf(work, steps, likeness);
-  const isDone = (step: Line) =>
-    matches.some((match) => match.step === step && (match.fit !== 'loose' || match.own.status !== 0)) ||
-    work.some(({ line, status }) => isSavedInstead(line, step) || (status === 0 && includes(line, step)));
-  return { steps, matches, missing: steps.filter((step) => !isDone(step)), names, likeness };
+  return { steps, matches: matchesOf(work, steps, likeness) };
 }
 
 /** One script for crm may define what takes the solution many steps. */
@@ -60,20 +43,6 @@ function crmCommandsOf(played: PlayedLine): PlayedLine[] {
 
   const commands = pcsForm(line.command).split('\n');
   return commands.map((command) => ({ ...played, line: { ...line, command: command.trim() } }));
-}
-
-/** Whether a line enables or installs what a step does, among other things or in another spelling. */
-function includes(line: Line, step: Line): boolean {
-  const isListing = line.machine === step.machine && /^(systemctl enable|dnf install)$/.test(verbOf(step.command));
-  if (!isListing || line.command === step.command) return false;
-  const keysOf = ({ command }: Line) => wordsOf(command).map(({ key }) => key.replace(/\.service$/, ''));
-  return keysOf(step).every((key) => key === '-y' || keysOf(line).includes(key));
-}
-
-/** Whether a line saves the file that a step writes with a command. */
-export function isSavedInstead(line: Line, step: Line): boolean {
-  const path = line.machine === step.machine && saveOf(line.command)?.path;
-  return !!path && /^(sed|echo|printf|cat|tee)\b/.test(step.command) && pathsIn(step.command).includes(path);
 }
 
 /** The words that tell what a step defines from similar things: its name, and the settings that those have with other values. */
@@ -119,7 +88,7 @@ function matchesOf(work: readonly PlayedLine[], steps: readonly Line[], likeness
   for (const { own, step, value } of pairs.sort((one, other) => other.rank - one.rank)) {
     if (taken.has(own) || taken.has(step)) continue;
     taken.add(own).add(step);
-    matches.push({ own, step, fit: value === 1 ? 'exact' : likeness.isClose(own.line, step) ? 'close' : 'loose' });
+    matches.push({ own, step, isExact: value === 1 });
   }
   return matches;
 }

@@ -95,7 +95,7 @@ function proposalsOf({ work: { lab, start, played } }: Inquiry): Proposal[] {
 
   const ways = rightWays(lab, start);
   const matches = ways.flatMap((way) => align(lines, way).matches);
-  const right = new Set(matches.filter(({ fit }) => fit === 'exact').map(({ own }) => own));
+  const right = new Set(matches.filter(({ isExact }) => isExact).map(({ own }) => own));
 
   const compared = matches
     .filter(({ own }) => !right.has(own))

@@ -22,7 +22,7 @@ export const isSamePlace = (one: Line, other: Line): boolean =>
   one.machine === other.machine || (isClusterWide(one) && isClusterWide(other));
 
 /** Two texts for one file are attempts at the same step, however they get there. */
-export function writeSameFile(one: Line, other: Line): boolean {
+function writeSameFile(one: Line, other: Line): boolean {
   const path = overwrittenBy(one.command);
   return path !== undefined && path === overwrittenBy(other.command);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeEffects, describeFact, effectsBetween, factOf, principal, queryOf } from '../../../src/lab/effects';
+import { describeEffects, effectsBetween, factOf, principal } from '../../../src/lab/effects';
 import { meantFor } from '../../../src/lab/effects/wrong-machine';
 import { typed } from '../../../src/lab/grading/testing';
 import { startWorld } from '../../../src/lab/worlds/worlds';
@@ -96,11 +96,11 @@ test('different facts have different words, whether they hold or not', async () 
   const effects = effectsBetween(start, await typed(start, lines.join('; ')));
   const facts = effects
     .filter(({ key }) => !key.startsWith('file '))
-    .flatMap((each) => [each, { ...each, ...each.was }]);
+    .flatMap((each) => [each, { ...each, ...each.was, was: { now: each.now, boot: each.boot } }]);
 
   expect(facts.map(({ key }) => key)).toEqual(expect.arrayContaining(['parameter priority', 'meta priority']));
   for (const language of ['en', 'ko'] as const) {
-    const sentences = facts.map((fact) => describeFact(fact)[language]);
+    const sentences = facts.map((fact) => describeEffects([fact])[0]?.[language]);
     expect(sentences).toEqual([...new Set(sentences)]);
   }
 });
@@ -109,7 +109,6 @@ test('a port is open by the range of a service', () => {
   const fact = factOf(start, 'node2', 'firewall 5405/udp');
 
   expect(fact).toMatchObject({ now: true, boot: true });
-  expect(queryOf(start, fact)).toEqual({ machine: 'node2', text: 'firewall-cmd --list-all' });
 });
 
 test("nothing is said of a reboot for the cluster's address", async () => {

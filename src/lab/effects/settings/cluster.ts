@@ -44,8 +44,6 @@ const writtenCorosync = (machine: Machine) =>
 const corosync: Program = {
   name: 'corosync',
   paths: [COROSYNC_CONF],
-  query: `cat ${COROSYNC_CONF}`,
-  check: 'corosync -t',
   error: ConfigSyntaxError,
   written: (machine) => corosyncSettings(writtenCorosync(machine)),
   ignored: (machine) =>
@@ -61,7 +59,6 @@ function sysconfig(name: string): Program {
   return {
     name,
     paths: [`/etc/sysconfig/${name}`, `/etc/default/${name}`],
-    query: `grep -v '^#' /etc/sysconfig/${name}`,
     written(machine) {
       const found = readUnit(machine, unit);
       const variables = found ? serviceEnvironment(machine, unit, definitionOf(found.loaded)) : {};
@@ -98,8 +95,6 @@ const KEEPALIVED_CONF = '/etc/keepalived/keepalived.conf';
 const keepalived: Program = {
   name: 'keepalived',
   paths: [KEEPALIVED_CONF],
-  query: `cat ${KEEPALIVED_CONF}`,
-  check: 'keepalived --config-test',
   error: InvalidConfig,
   written(machine) {
     const { instances, scripts, problems } = parsers().keepalived.readConfig(machine, KEEPALIVED_CONF);

@@ -13,9 +13,6 @@ export type Settings = Iterable<readonly [name: string, value: string]>;
 export interface Program {
   readonly name: string;
   readonly paths: readonly string[];
-  /** A command that shows its settings, and one that shows what is wrong with them. */
-  readonly query: string;
-  readonly check?: string;
   /** `written` lists all that the program takes from its files. */
   readonly isComplete?: boolean;
   /** What `written` throws for a configuration that the program refuses. */

@@ -25,8 +25,6 @@ function sshdMemory({ units }: Machine) {
 const sshd: Program = {
   name: 'sshd',
   paths: [SERVER_CONFIG, `${SERVER_CONFIG}.d`],
-  query: `grep -r '^[A-Za-z]' ${SERVER_CONFIG}*`,
-  check: 'sshd -t',
   isComplete: true,
   error: InvalidConfig,
   written(machine) {
@@ -43,7 +41,6 @@ const sshd: Program = {
 const mysqld: Program = {
   name: 'mysqld',
   paths: ['/etc/my.cnf', '/etc/my.cnf.d', '/etc/mysql'],
-  query: "grep -r '^[^#]' /etc/my.cnf /etc/my.cnf.d",
   isComplete: true,
   get error() {
     return parsers().mysqld.error;
@@ -58,7 +55,6 @@ const mysqld: Program = {
 const postgres: Program = {
   name: 'postgres',
   paths: [...PG_SETTINGS, PG_HBA],
-  query: "grep '^[^#]' /var/lib/pgsql/data/*.conf",
   get error() {
     return parsers().postgres.error;
   },
@@ -75,7 +71,6 @@ const postgres: Program = {
 const postfix: Program = {
   name: 'postfix',
   paths: ['/etc/postfix/main.cf'],
-  query: 'postconf -n',
   isComplete: true,
   written: (machine) => parsers().postfix.writtenSettings(machine),
 };

@@ -10,8 +10,6 @@ const DRBD_CONF = '/etc/drbd.conf';
 const lvm: Program = {
   name: 'lvm',
   paths: [LVM_CONF, LOCAL_CONF],
-  query: 'lvmconfig',
-  check: 'lvmconfig --validate',
   isComplete: true,
   error: ConfigError,
   *written(machine) {
@@ -30,7 +28,6 @@ const lvm: Program = {
 const multipath: Program = {
   name: 'multipath',
   paths: ['/etc/multipath.conf', '/etc/multipath/conf.d'],
-  query: 'multipath -t',
   written: (machine) =>
     parsers()
       .multipath.read(machine)
@@ -44,7 +41,6 @@ const multipath: Program = {
 const drbd: Program = {
   name: 'drbd',
   paths: [DRBD_CONF, '/etc/drbd.d'],
-  query: 'drbdadm dump',
   error: CommandError,
   *written(machine) {
     const { common, resources } = parsers().drbd.readConfig(machine, DRBD_CONF);
@@ -67,7 +63,6 @@ const drbd: Program = {
 const iscsid: Program = {
   name: 'iscsid',
   paths: ['/etc/iscsi/iscsid.conf'],
-  query: "grep '^node' /etc/iscsi/iscsid.conf",
   written: (machine) => Object.entries(configured(machine, NODE_FIELDS)),
 };
 

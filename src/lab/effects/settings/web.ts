@@ -44,8 +44,6 @@ function* httpdSettings({ listen, user, serverName, host, virtual, sections }: H
 const httpd: Program = {
   name: 'httpd',
   paths: ['/etc/httpd', '/etc/apache2'],
-  query: "grep -rv '^ *#' /etc/httpd/conf/httpd.conf /etc/httpd/conf.d",
-  check: 'apachectl configtest',
   error: InvalidConfig,
   written(machine) {
     const { config, root, pidFile } = profileOf(machine).httpd;
@@ -75,8 +73,6 @@ function* haproxySettings({ proxies }: HaproxyConfig): Settings {
 const haproxy: Program = {
   name: 'haproxy',
   paths: [HAPROXY_CFG],
-  query: `cat ${HAPROXY_CFG}`,
-  check: `haproxy -c -f ${HAPROXY_CFG}`,
   get error() {
     return parsers().haproxy.error;
   },
@@ -94,8 +90,6 @@ function* nginxSettings(directives: readonly Directive[], within = ''): Settings
 const nginx: Program = {
   name: 'nginx',
   paths: [NGINX_CONF, '/etc/nginx/conf.d', '/etc/nginx/default.d'],
-  query: "grep -rv '^ *#' /etc/nginx/nginx.conf /etc/nginx/conf.d",
-  check: 'nginx -t',
   get error() {
     return parsers().nginx.error;
   },

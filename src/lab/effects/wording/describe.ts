@@ -44,6 +44,3 @@ export function clausesOf(effects: readonly Effect[], show = shortened): Clause[
 /** Sentences such as "node2: 2224/tcp is open until the next reload or reboot." */
 export const describeEffects = (effects: readonly Effect[]): Translated[] =>
   clausesOf(effects).map(({ place, text }) => sentence(place, text));
-
-export const describeFact = (fact: Fact): Translated =>
-  sentence(placeOf([fact]), withLifetime(fact, resourceIn(fact.subject) ?? ''));

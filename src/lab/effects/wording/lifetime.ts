@@ -42,7 +42,7 @@ function withAttempt({ now, boot }: Fact, say: Say, action: Translated): Transla
   };
 }
 
-function withDaemon({ key, now, boot = now }: Fact, say: Say, was?: Values): Translated {
+function withDaemon({ key, now, boot = now }: Fact, say: Say, was: Values): Translated {
   const { en, ko } = say(boot);
   const program = nameIn(key);
   if (now !== boot)
@@ -51,12 +51,12 @@ function withDaemon({ key, now, boot = now }: Fact, say: Say, was?: Values): Tra
       ko: `${ko}. 실행 중인 ${program}에는 아직 반영되지 않았습니다`,
     };
 
-  if (was?.boot !== boot) return { en, ko };
+  if (was.boot !== boot) return { en, ko };
   return { en: `${en}, and the earlier value is no longer in use`, ko: `${ko}. 이전 값은 더 이상 쓰이지 않습니다` };
 }
 
-/** `was` is given for an effect, which is told by the value that has changed. */
-export function withLifetime(fact: Fact, resource: string, was?: Values, show = shortened): Translated {
+/** An effect is told by the value that has changed. */
+export function withLifetime(fact: Fact, resource: string, was: Values, show = shortened): Translated {
   const { key, now, boot } = fact;
   const say: Say = (value) => statementOf(key, value, resource, show);
   if (boot === undefined) return say(now);
@@ -74,7 +74,7 @@ export function withLifetime(fact: Fact, resource: string, was?: Values, show = 
   if (topicOf(key) === 'sysctl' && !boot)
     return { en: `${en}, but no file sets it at boot`, ko: `${ko}. 부팅할 때 이 값을 설정하는 파일은 없습니다` };
 
-  const isAboutNow = boot === false || (was ? was.now !== now : now !== false);
+  const isAboutNow = boot === false || was.now !== now;
   if (isAboutNow) return { en: `${en} until ${event.en}`, ko: `${event.ko} 전까지만 ${ko}` };
 
   const later = say(boot);
