@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
 import { recover } from '../kernel/expected-errors';
 import type { LabFiles } from '../lab/format/files';
-import { CAUSES } from '../lab/format/mistakes';
 import { LabError, problemIn } from '../lab/format/problem';
 import { readLab } from '../lab/format/read-lab';
 import { studentEdition } from '../lab/format/student-edition';
@@ -12,6 +11,7 @@ import { drillLab } from './drill-lab';
 import { EDITION, hasFirstDraw } from './edition';
 import { SET_FILE } from './lab-files';
 import { builtInCauses } from './library';
+import { CAUSES } from './mistakes';
 import { withOwnCauses } from './read-cause';
 import { chooseReleasedDrill } from './released/choose';
 import { definitionsOf, FIRST_RELEASE } from './released/definitions';

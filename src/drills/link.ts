@@ -1,10 +1,10 @@
 import type { LabFiles } from '../lab/format/files';
-import { CAUSES } from '../lab/format/mistakes';
 import { LabError, problemIn } from '../lab/format/problem';
 import { drillOfCode } from './code';
 import { drillLab } from './drill-lab';
 import { parseSet, setLab } from './drill-set';
 import { builtInCauses } from './library';
+import { CAUSES } from './mistakes';
 import { ANY, codeOfSet } from './set-code';
 
 /** The lab that `#drill=CODE` names: one drill, or a set. Throws LabError. */

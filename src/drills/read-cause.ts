@@ -1,4 +1,4 @@
-import { CAUSES, unknown } from '../lab/format/mistakes';
+import { unknown } from '../lab/format/mistakes';
 import { LabError, type Problem, problemIn } from '../lab/format/problem';
 import { shapedBy } from '../lab/format/reading/shape';
 import { type Path, Source } from '../lab/format/reading/source';
@@ -10,6 +10,7 @@ import { LenientRegExp } from '../text/regex/bounded-regexp';
 import { BASES } from './bases';
 import { type Cause, causeSchema } from './cause';
 import { causeIdOf } from './library';
+import { CAUSES } from './mistakes';
 import { siteOf } from './site';
 import { fill, MACHINE_ROLES } from './steps';
 

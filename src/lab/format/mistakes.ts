@@ -4,7 +4,7 @@ import { say } from '../../text/mistake';
 import { nearest } from '../../text/nearest';
 import type { Translated } from '../../text/translated';
 
-/** Every error message for lab authors, each with a remedy, in Korean and English. */
+/** The messages for mistakes in a lab's files, each with a remedy, in Korean and English. */
 
 /** Prefixes a mistake with the field that contains it. */
 export const within = (field: string, { message, cure }: Mistake): Mistake =>
@@ -440,89 +440,6 @@ export const EXPRESSIONS = {
     }),
 };
 
-export const HINTS = {
-  none: (goal: string) =>
-    say({
-      ko: [
-        `${goal} 목표에 힌트가 없습니다.`,
-        `hints에 goal: ${goal} 항목을 추가합니다. 힌트가 전혀 없는 평가라면 unaided: true를 씁니다.`,
-      ],
-      en: [`goal ${goal} has no hint`, `add one to hints, with goal: ${goal}; a test without any says unaided: true`],
-    }),
-  noneForTrial: (trial: string) =>
-    say({
-      ko: [`${trial} 시험에 힌트가 없습니다.`, `hints에 goal: ${trial} 항목을 추가합니다.`],
-      en: [`trial ${trial} has no hint`, `add one to hints, with goal: ${trial}`],
-    }),
-  noneFitsTrial: (trial: string, detail: Translated) =>
-    say({
-      ko: [
-        `맞는 힌트가 없습니다. ${trial}: ${detail.ko}`,
-        '빠진 것을 when으로 적은 힌트를 추가하거나, 조회만 하는 힌트를 마지막에 추가합니다.',
-      ],
-      en: [
-        `no hint for ${trial}: ${detail.en}`,
-        'add a hint whose "when" says what is lacking, or a last one whose command only looks',
-      ],
-    }),
-  noStep: (trial: string) =>
-    say({
-      ko: [
-        `${trial} 시험의 이 힌트는 상태에 맞지만 명령이 제공되지 않습니다.`,
-        '명령은 성공해야 하고, 이룬 목표를 유지해야 하며, 힌트의 when을 거짓으로 만들어야 합니다.',
-      ],
-      en: [
-        `this hint of ${trial} fits, but its command is not given`,
-        'it must succeed, keep the met goals met, and make its own "when" false',
-      ],
-    }),
-  stillFails: (trial: string, detail: Translated) =>
-    say({
-      ko: [`힌트를 따라도 ${trial} 시험에 실패합니다: ${detail.ko}`, '아직 빠진 것에 대한 힌트를 추가합니다.'],
-      en: [`${trial} still fails after its hints: ${detail.en}`, 'add a hint for what is still lacking'],
-    }),
-  harmful: (trial: string, other: string, detail: Translated) =>
-    say({
-      ko: [
-        `${trial} 시험의 힌트를 따르면 통과하던 ${other} 시험에 실패합니다: ${detail.ko}`,
-        '힌트의 명령을 고칩니다.',
-      ],
-      en: [`after the hints of ${trial}, ${other} no longer passes: ${detail.en}`, "fix the hint's command"],
-    }),
-  shadowed: (goal: string) =>
-    say({
-      ko: [
-        `${goal} 목표의 이 힌트는 앞의 힌트에 가려 보이지 않습니다.`,
-        '앞의 힌트에 다른 when을 주거나 순서를 바꿉니다.',
-      ],
-      en: [
-        `this hint of goal ${goal} is never seen: one before it always fits first`,
-        'give the earlier one a "when" of its own, or change their order',
-      ],
-    }),
-  hidden: (goal: string) =>
-    say({
-      ko: [`숨긴 목표(${goal})의 힌트는 보이지 않습니다.`, '힌트나 hidden을 지웁니다.'],
-      en: [`a hint of the hidden goal ${goal} is never seen`, 'take out the hint, or hidden'],
-    }),
-  noneFits: (goal: string, reason: Translated) =>
-    say({
-      ko: [`맞는 힌트가 없습니다. ${goal}: ${reason.ko}`, 'when이 없는 힌트를 마지막에 추가합니다.'],
-      en: [`no hint for ${goal}: ${reason.en}`, 'add a last hint without "when"'],
-    }),
-  useless: (command: string, goal: string, reason: Translated) =>
-    say({
-      ko: [
-        `${command} 명령으로 해결되지 않습니다. ${goal}: ${reason.ko}`,
-        '힌트의 명령을 고치거나 이 상태에 맞는 힌트를 앞에 추가합니다.',
-      ],
-      en: [
-        `${command} doesn't help with ${goal}: ${reason.en}`,
-        "fix the hint's command, or put a hint for this state before it",
-      ],
-    }),
-};
-
 export const STEPS = {
   misplaced: () =>
     say({
@@ -570,51 +487,5 @@ export const TOPOLOGY = {
     say({
       ko: [`이미 쓰이는 값입니다: ${value}`, '다른 값을 씁니다.'],
       en: [`${value} is already in use`, 'choose another'],
-    }),
-};
-
-export const CAUSES = {
-  name: (id: string) =>
-    say({
-      ko: [`원인의 이름으로 쓸 수 없습니다: ${id}`, '파일 이름에 영문 소문자, 숫자, 하이픈을 씁니다.'],
-      en: [`a cause can't be called ${id}`, 'name the file with lower-case letters, digits and hyphens'],
-    }),
-  taken: (id: string) =>
-    say({
-      ko: [`이미 있는 원인입니다: ${id}`, '파일 이름을 바꿉니다.'],
-      en: [`there is already a cause ${id}`, 'rename the file'],
-    }),
-  code: (code: string) =>
-    say({
-      ko: [
-        `없는 드릴입니다: ${code}`,
-        '링크가 잘리지 않았는지 확인합니다. 더 새로운 릴리스에서 만든 링크일 수도 있습니다.',
-      ],
-      en: [`there is no drill ${code}`, 'check that the link is whole; it may also come from a later release'],
-    }),
-  set: () =>
-    say({
-      ko: ['드릴 세트를 읽을 수 없습니다.', '세트를 만든 Quorate 릴리스나 그보다 새로운 릴리스에서 엽니다.'],
-      en: ["this set of drills can't be read", 'open it in the release of Quorate that made it, or a later one'],
-    }),
-  harmless: () =>
-    say({
-      ko: ['이 원인은 아무 문제도 일으키지 않습니다.', 'incident를 쓰거나 latent: true로 지정합니다.'],
-      en: ['this cause leads to no trouble', 'give it an incident, or latent: true'],
-    }),
-  latent: () =>
-    say({
-      ko: ['잠복 원인에는 change와 breaks가 필요합니다.', '무엇을 바꾸고 어떤 기능을 망가뜨리는지 씁니다.'],
-      en: ['a latent cause needs change and breaks', 'say what was changed, and which ability that breaks'],
-    }),
-  oneCommand: () =>
-    say({
-      ko: ['명령 줄이 하나여야 합니다.', 'b# pcs status처럼 프롬프트 하나를 쓰고, 여러 명령은 ;로 잇습니다.'],
-      en: ['this takes one command line', 'write one prompt, as in b# pcs status, and join commands with ;'],
-    }),
-  pattern: (why: string) =>
-    say({
-      ko: [`정규 표현식이 잘못되었습니다: ${why}`, '괄호 같은 특수 문자 앞에 \\를 씁니다.'],
-      en: [`the regular expression is invalid: ${why}`, 'put \\ before brackets and other special characters'],
     }),
 };

@@ -3,7 +3,7 @@ import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
-import { HINTS } from '../format/mistakes';
+import { HINTS } from '../format/hint-mistakes';
 import type { Lab } from '../format/model';
 import { type Problem, placed } from '../format/problem';
 import type { ActionFile } from '../format/schema';

@@ -1,4 +1,4 @@
-import { HINTS } from '../format/mistakes';
+import { HINTS } from '../format/hint-mistakes';
 import type { Goal, Lab, Trial } from '../format/model';
 import type { Problem } from '../format/problem';
 

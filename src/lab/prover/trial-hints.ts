@@ -1,6 +1,6 @@
 /** Follows the hints for the trials that a wrong attempt fails. */
 import type { World } from '../../world/world';
-import { HINTS } from '../format/mistakes';
+import { HINTS } from '../format/hint-mistakes';
 import type { Lab, Trial } from '../format/model';
 import { afterTyping } from '../grading/advice';
 import { trialAdvice } from '../grading/hint-for-trial';

@@ -1,8 +1,9 @@
 import { isLanguage } from '../../../text/translated';
 import { CHALLENGE_TEXTS } from '../challenge';
 import { isSource, MISCONCEPTIONS_FILE, REQUIREMENTS_FILE } from '../files';
+import { HINTS } from '../hint-mistakes';
 import { isTranslatedField } from '../languages';
-import { FIELDS, FILES, HINTS, unknown } from '../mistakes';
+import { FIELDS, FILES, unknown } from '../mistakes';
 import type { Lab } from '../model';
 import { picturesIn, picturesOf } from '../pictures';
 import { lineAt, type Problem, problemIn } from '../problem';
