@@ -41,6 +41,12 @@ test('the guard of lost orders names their line too, and offers only the way bac
   expect(repair).toBeNull();
 });
 
+test('the card of a lost race shows the delay that lost it', RELEASE_ONLY, async () => {
+  const { cards } = await explained('fence-race.wrong.delay-on-other', { trials: ['race'] });
+
+  expect(cards).toMatchObject([{ lines: [{ text: expect.stringContaining('kill-node2') }] }]);
+});
+
 test("a volume's file system is looked at where the volume is active", RELEASE_ONLY, async () => {
   const script = readFileSync('labs/lvm/solution.sh', 'utf8').replace('fstype=xfs', 'fstype=ext4');
   const work = await attemptAt(await filesOfCase('lvm'), script);

@@ -25,7 +25,7 @@
     - append: node1# pcs stonith update kill-node2 delay=5
 
 - common: delay-for-node2
-  explains: [head-start]
+  explains: [head-start, race]
   attempts:
     - from: wrong/no-delay.sh
       append: node1# pcs stonith update kill-node2 pcmk_delay_base=5s
