@@ -32,7 +32,7 @@ async function solvedLines(lab: Lab, play: Play, find: FindLab): Promise<string[
   return [...(await startLines(lab, play, find)), ...solution.map(stepLine), ...AFTER_SCRIPT];
 }
 
-function worldLines(name: string): string[] {
+export function worldLines(name: string): string[] {
   if (name === 'san') {
     return [
       'world# san',

@@ -6,6 +6,7 @@ import type { Lab } from '../../../src/lab/format/model';
 import type { ActionFile } from '../../../src/lab/format/schema';
 import { variedScript } from '../../../src/lab/prover/requirements/attempt';
 import { expandRanges, parseScript, type ScriptStep } from '../../../src/simulation/scripts/script';
+import type { PlayedLabs } from './played-labs';
 import type { Play } from './plays';
 
 export type Move =
@@ -28,22 +29,22 @@ export function probeOf({ show = [] }: Play): string {
   return [...common.filter((line) => line !== '' && !line.startsWith('#')), ...show].join('\n');
 }
 
-export function movesOf(lab: Lab, play: Play): Move[] {
+export function movesOf(labs: PlayedLabs, play: Play): Move[] {
   const faults = (play.faults ?? []).flatMap((fault, at): Move[] => {
     if (/^[\w-]+# /.test(fault)) return expandRanges(parseScript(fault)).map((step) => ({ step }));
     if (fault === 'look') return [{ checkpoint: `look-${at + 1}` }];
 
-    const { moves, seconds } = faultMoves(lab, play, fault);
+    const { moves, seconds } = faultMoves(labs.at(-1) as Lab, play, fault);
     const name = `${at + 1}-${fault.replace(/\W+/g, '-')}`;
     return [...moves, ...ending(play.recovery ?? Math.max(seconds, AFTER_FAULT_SECONDS), name)];
   });
-  const { patience } = play;
-  return [
-    ...(patience ? ending(patience, 'start') : [{ checkpoint: 'start' }]),
-    ...solutionMoves(lab, play),
-    ...ending(patience ?? AFTER_SOLUTION_SECONDS, 'solved'),
-    ...faults,
-  ];
+  return [...startMoves(play), ...solutionMoves(labs, play), ...faults];
+}
+
+function startMoves({ stretch, patience }: Play): Move[] {
+  // The real nodes have skipped the earlier parts, so there is nothing to compare yet.
+  if (stretch) return [];
+  return patience ? ending(patience, 'start') : [{ checkpoint: 'start' }];
 }
 
 const ending = (wait: number, checkpoint: string): Move[] => [{ action: { wait } }, { rest: true }, { checkpoint }];
@@ -54,16 +55,21 @@ export function stepsOf(lab: Lab, { id, wrong }: Play): readonly ScriptStep[] {
   return script?.steps ?? [];
 }
 
-function solutionMoves(lab: Lab, play: Play): Move[] {
-  const { id, checkAfter = [] } = play;
-  const steps = stepsOf(lab, play);
-  const lines = steps.map(({ machine, command }) => `${machine}# ${command}`);
+const asWritten = ({ machine, command }: ScriptStep): string => `${machine}# ${command}`;
+
+function solutionMoves(labs: PlayedLabs, play: Play): Move[] {
+  const { id, stretch, checkAfter = [], patience = AFTER_SOLUTION_SECONDS } = play;
+  const lines = labs.flatMap((lab) => stepsOf(lab, play).map(asWritten));
   const missing = checkAfter.find((line) => !lines.includes(line));
   if (missing) throw new Error(`${id}: the script has no step "${missing}"`);
 
-  return steps.flatMap((step, at): Move[] =>
-    checkAfter.includes(lines[at] as string) ? [{ step }, { checkpoint: `step-${at + 1}` }] : [{ step }],
-  );
+  return labs.flatMap((lab) => {
+    const prefix = stretch ? `${lab.id.replace(`${play.lab}--`, '')}.` : '';
+    const moves = stepsOf(lab, play).flatMap((step, at): Move[] =>
+      checkAfter.includes(asWritten(step)) ? [{ step }, { checkpoint: `${prefix}step-${at + 1}` }] : [{ step }],
+    );
+    return [...moves, ...ending(patience, `${prefix}solved`)];
+  });
 }
 
 /** Looks a fault up in the lab's exam or promises, and returns it with the time that the lab allows for recovery. */

@@ -19,10 +19,18 @@ export interface StandIn {
   readonly replace?: Readonly<Record<string, string>>;
 }
 
+/** The parts of a lab with steps that are played, and the start world that stands in for the earlier ones. */
+export interface Stretch {
+  readonly from: string;
+  readonly to: string;
+  readonly world: string;
+}
+
 /** How a script of a lab is played. The README in PLAYS_FOLDER explains the fields. */
 interface Setting {
   readonly kernels?: boolean;
   readonly nodes: readonly string[];
+  readonly stretch?: Stretch;
   readonly checkAfter?: readonly string[];
   readonly patience?: number;
   readonly recovery?: number;

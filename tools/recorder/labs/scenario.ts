@@ -1,6 +1,7 @@
 import type { FindLab } from '../../../src/lab/worlds/lab-world';
-import { moveLine, startLines } from './lab-lines';
+import { moveLine, startLines, worldLines } from './lab-lines';
 import { movesOf, probeOf } from './moves';
+import { playedLabs } from './played-labs';
 import type { Play, StandIn } from './plays';
 import { rewrite, standInsFor } from './stand-ins';
 
@@ -12,9 +13,9 @@ const LINE_START = /\n(?=![a-z]|(?:[\w-]+@)?(?:node\d|host|wait|rest|fault)#)/;
 
 /** Makes the scenario that plays a lab on real nodes, and tells which stand-ins it needs. */
 export async function labScenario(play: Play, find: FindLab) {
-  const lab = (await find(play.lab)).variant(1);
-  const start = await startLines(lab, play, find);
-  const moves = movesOf(lab, play).map((move) => moveLine(move, play));
+  const labs = await playedLabs(play, find);
+  const start = play.stretch ? worldLines(play.stretch.world) : await startLines(labs[0], play, find);
+  const moves = movesOf(labs, play).map((move) => moveLine(move, play));
   const probe = probeOf(play);
   const standIns: StandIn[] = standInsFor(play, [...start, ...moves, probe]);
 

@@ -7,6 +7,7 @@ import { type Checkpoint, differences, outputLines, PROBE_LIMIT_SECONDS } from '
 import { countFencings } from './fencings';
 import { moveLine } from './lab-lines';
 import { type Move, movesOf, probeOf } from './moves';
+import { playedLabs } from './played-labs';
 import type { Play } from './plays';
 
 const REST_MS = 30_000;
@@ -48,16 +49,16 @@ async function perform(sandbox: Sandbox, move: Move, play: Play): Promise<number
 }
 
 export async function simulatedCheckpoints(play: Play, find: FindLab) {
-  const lab = (await find(play.lab)).variant(1);
+  const labs = await playedLabs(play, find);
   const checkpoints: Record<string, Checkpoint> = {};
   const failed: string[] = [];
   const fenced: string[] = [];
-  let sandbox = new Sandbox(await labWorld(lab, 1, find));
+  let sandbox = new Sandbox(await labWorld(labs[0], 1, find));
   let before: World | undefined;
   // The real nodes rest after their set-up too.
   await rest(sandbox, play);
 
-  for (const move of movesOf(lab, play)) {
+  for (const move of movesOf(labs, play)) {
     if (await perform(sandbox, move, play)) failed.push(moveLine(move, play));
     if (!('checkpoint' in move)) continue;
 

@@ -27,7 +27,7 @@
 - name: CentOS defaults
   note: A new cluster is given the stickiness of 1 and the concurrent fencing that CentOS builds into Pacemaker.
   replace:
-    pcs cluster setup [^;&\n]*--wait=\d+: $& && crm_attribute -t rsc_defaults -s build-resource-defaults -n resource-stickiness -v 1 && crm_attribute -n concurrent-fencing -v true
+    pcs cluster setup [^;&\n]*--wait(?:=\d+)?: $& && crm_attribute -t rsc_defaults -s build-resource-defaults -n resource-stickiness -v 1 && crm_attribute -n concurrent-fencing -v true
 
 - name: fence agents
   note: >-
@@ -77,7 +77,7 @@
 
 - name: MySQL
   note: MariaDB stands in for MySQL, under its alias `mysqld`. Unlike MySQL, it starts without the address that it binds.
-  labs: [mysql]
+  labs: [mysql, whole-course]
   replace:
     /etc/my\.cnf\.d/: /etc/mysql/mariadb.conf.d/
 

@@ -97,7 +97,7 @@
   note: >-
     Debian's init scripts of NFS are removed, so that the agent works through systemd.
     The virtual IP gets a name, which `nfsnotify` needs and every local address has on CentOS.
-  labs: [nfs-vdo, nfs-2025.etc-exports]
+  labs: [nfs-vdo, nfs-2025.etc-exports, whole-course]
   when: \bnfsserver\b
   setup: rm /etc/init.d/{nfs-kernel-server,nfs-common}; echo 192.168.90.250 nfs.example.com >> /etc/hosts
 
