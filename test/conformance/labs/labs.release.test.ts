@@ -15,7 +15,7 @@ const claimsOf = (plays: readonly Play[]) =>
 test.each(recorded)('%s has the outcomes that the real nodes had', async (id, play) => {
   const real = recordedCheckpoints(id);
   // A solution may end by removing what it has built.
-  const duringSolution = Object.entries(real).filter(([name]) => name === 'solved' || name.startsWith('step-'));
+  const duringSolution = Object.entries(real).filter(([name]) => /(^|\.)(solved|step-\d+)$/.test(name));
   const seen = duringSolution.flatMap(([, { nodes }]) => Object.values(nodes).flatMap((lines) => lines.slice(1)));
   expect(seen).not.toEqual([]);
 

@@ -1,17 +1,38 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
-import { labIds } from '../../../tools/lab-ids';
+import { labIds, steppedLabIds } from '../../../tools/lab-ids';
 import { differences } from '../../../tools/recorder/labs/checkpoint';
 import { missingEvidence } from '../../../tools/recorder/labs/claims';
-import { readEntries, readPlays, recordedPlays, scenarioPath } from '../../../tools/recorder/labs/plays';
+import { movesOf } from '../../../tools/recorder/labs/moves';
+import { playedLabs } from '../../../tools/recorder/labs/played-labs';
+import { readEntries, readPlay, readPlays, recordedPlays, scenarioPath } from '../../../tools/recorder/labs/plays';
 import { labScenario } from '../../../tools/recorder/labs/scenario';
 import { readScenario } from '../../../tools/recorder/scenario/read';
 
 const catalogue = labCatalogue();
 
-test('an entry says of every lab how it is played, or why not', () => {
-  expect(Object.keys(readEntries()).sort()).toEqual(labIds().sort());
+test('an entry says of every lab without steps how it is played, or why not', () => {
+  const ids = Object.keys(readEntries()).filter((id) => !steppedLabIds().includes(id));
+  expect(ids.sort()).toEqual(labIds().sort());
+});
+
+function stretchOf(from: string, to: string) {
+  const stretch = { from: `whole-course--${from}`, to: `whole-course--${to}`, world: 'san' };
+  return { ...readPlay('whole-course'), stretch, checkAfter: [], faults: [] };
+}
+
+test('a stretch has a checkpoint after each of its parts', async () => {
+  const play = stretchOf('lvm', 'nfs');
+  const moves = movesOf(await playedLabs(play, (id) => catalogue.lab(id)), play);
+
+  const names = moves.flatMap((move) => ('checkpoint' in move ? move.checkpoint : []));
+  expect(names).toEqual(['lvm.solved', 'nfs--slides.solved', 'nfs.solved']);
+});
+
+test('a stretch that ends before it begins is refused', async () => {
+  const labs = playedLabs(stretchOf('cluster', 'machines'), (id) => catalogue.lab(id));
+  await expect(labs).rejects.toThrow("whole-course--machines doesn't follow whole-course--cluster");
 });
 
 const recorded = recordedPlays().map((play) => [play.id, play] as const);

@@ -5,6 +5,8 @@ import { code, codes, page, table } from '../markdown';
 
 const catalogue = labCatalogue();
 
+const COLUMNS = ['nodes', 'faults', 'checkpoints', 'stand-ins', 'result'];
+
 const byId = (one: Play, other: Play) => one.id.localeCompare(other.id);
 
 function resultOf({ differs, corrected, contradicted, epilogue }: Play): string {
@@ -32,6 +34,11 @@ async function playedRow(play: Play): Promise<string[]> {
     (await standInsOf(play)).map(([name]) => name).join(', '),
     resultOf(play),
   ];
+}
+
+async function stretchRow(play: Play): Promise<string[]> {
+  const [, ...cells] = await playedRow(play);
+  return [`${code(play.stretch?.from ?? '')} to ${code(play.stretch?.to ?? '')}`, ...cells];
 }
 
 const wrongRow = (play: Play): string[] => [
@@ -74,11 +81,12 @@ function agreement(plays: readonly Play[]): string {
 
 export async function realLabsPage(): Promise<string> {
   const recorded = recordedPlays().sort(byId);
-  const played = recorded.filter(({ wrong }) => !wrong);
+  const played = recorded.filter(({ wrong, stretch }) => !wrong && !stretch);
+  const stretches = recorded.filter(({ stretch }) => stretch);
   const attempts = recorded.filter(({ wrong }) => wrong);
   const onKernels = played.filter(({ kernels }) => kernels);
   const failed = played.flatMap(({ id, solutionFailed }) => (solutionFailed ? id : []));
-  const unplayed = unplayedRows(played);
+  const unplayed = unplayedRows([...played, ...stretches]);
   const uncounted = played.filter((play) => !countsFencings(play));
 
   const written = readPlays().filter(({ wrong }) => wrong);
@@ -91,7 +99,10 @@ export async function realLabsPage(): Promise<string> {
     'The real nodes played the commands of the start world, the first solution and the faults below, with stand-ins. The simulator plays the lab as students get it, with none.',
     `A checkpoint compares power, reboots, votes, who was fenced and how often, what runs where, virtual IPs, the number of failed commands, and some outputs and files. It compares no durations, and ${uncounted.length} labs' recordings lack the count of fencings. [The recordings](../../test/recordings/labs/README.md) say more.`,
     '## Played',
-    table(['lab', 'nodes', 'faults', 'checkpoints', 'stand-ins', 'result'], await Promise.all(played.map(playedRow))),
+    table(['lab', ...COLUMNS], await Promise.all(played.map(playedRow))),
+    '## Several steps on one cluster',
+    'The slides and exercises of a [lab with steps](../instructors/steps.md) were played in turn. A checkpoint follows each, and asks every earlier service too. The numbers above leave these out.',
+    table(['parts', ...COLUMNS], await Promise.all(stretches.map(stretchRow))),
     '## Wrong attempts',
     `${attempts.length} wrong attempts were recorded in place of the solution. ${agreement(attempts)} A test finds what the student is told in the real checkpoints.`,
     `${contradicting.length} attempts contradicted what the student was told when they were first played: ${codes(contradicting)}.`,

@@ -30,7 +30,7 @@ standIns:
       cd /usr/lib/ocf/resource.d
       sed -i -E '/<action /s/(timeout="[0-9]+)/\10/' heartbeat/{LVM-activate,Filesystem,IPaddr2,nfsserver,exportfs,nfsnotify,apache,lvmlockd} pacemaker/controld
     replace:
-      (pcs cluster setup .*) (--enable --start --wait)$: $1 totem token=10000 --request-timeout=600 $2=600
+      (pcs cluster setup .*) (--enable --start --wait)$: $1 totem token=10000 $2=600
       pcs (cluster (start|stop) --all|quorum device (add|remove)): $& --request-timeout=600
       op monitor interval=\d+s(?= on-fail): $& timeout=200s
   - name: qnetd
