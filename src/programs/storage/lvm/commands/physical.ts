@@ -6,6 +6,7 @@ import { at } from '../../storage-utils/access';
 import { memberAt } from '../allocation';
 import { takes } from '../command';
 import { writeError } from '../commit';
+import { lockGlobal } from '../locks';
 import { newUuid } from '../names';
 import { LvmError, type Session } from '../session';
 import { MIB, readSize, sizeText } from '../sizes';
@@ -95,11 +96,13 @@ export function existing(lvm: Session, path: string) {
 
 /** Changes each PV, and tells how many were and weren't. */
 export const counted =
-  (change: (lvm: Session, path: string) => void, total: (done: number, left: number) => string) =>
+  (change: (lvm: Session, path: string) => unknown, total: (done: number, left: number) => string) =>
   async (lvm: Session) => {
+    await lockGlobal(lvm, 'sh');
+
     let done = 0;
-    await lvm.each(lvm.given.operands, (path) => {
-      change(lvm, path);
+    await lvm.each(lvm.given.operands, async (path) => {
+      await change(lvm, path);
       lvm.say(`Physical volume "${path}" changed`);
       done++;
     });

@@ -2,12 +2,15 @@ import { extentsIn } from '../../../../storage/lvm/layout';
 import { usedAreas, writeLabel } from '../../../../storage/lvm/metadata';
 import type { Command } from '../command';
 import { commit, writeError } from '../commit';
+import { lockGlobal } from '../locks';
 import { LvmError, type Session } from '../session';
 import { counted, existing, ON_PVS, SET_SIZE, sizeFor } from './physical';
 
-function pvresize(lvm: Session, path: string): void {
+async function pvresize(lvm: Session, path: string): Promise<void> {
   const found = existing(lvm, path);
   const { label, device, group, pv } = found;
+  if (!group) await lockGlobal(lvm, 'ex');
+
   const size = sizeFor(lvm, found, label.dataStart);
   if (group && pv) {
     const extents = Math.floor((size - pv.dataStart) / group.vg.extentSize);

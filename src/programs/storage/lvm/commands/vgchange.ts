@@ -6,7 +6,7 @@ import type { VolumeGroup } from '../../../../world/lvm';
 import { ACTIVATION, isOff, refresh, requireClosed, setActive } from '../activation';
 import { AUTOACTIVATION, type Command, SELECT, TAGS } from '../command';
 import { commit } from '../commit';
-import { requireAlone, STARTING, startLockspace, stopLockspace, usesLockd } from '../locks';
+import { lockGlobal, requireAlone, STARTING, startLockspace, stopLockspace, usesLockd } from '../locks';
 import { retagged } from '../names';
 import { LvmError, type Session } from '../session';
 import { eachGroup } from '../targets';
@@ -47,6 +47,18 @@ async function changeSystemId(lvm: Session, vg: VolumeGroup, id: string): Promis
 }
 
 const isForced = ({ given }: Session) => given.has('locktype') && given.value('lockopt') === 'force';
+
+/** Whether the owner may be changed. Without the lock, the real vgchange changes nothing, and still ends with status 0. */
+async function lockOwnership(lvm: Session): Promise<boolean> {
+  try {
+    await lockGlobal(lvm, 'ex');
+    return true;
+  } catch (error) {
+    if (!(error instanceof LvmError)) throw error;
+    lvm.warn(...error.lines);
+    return false;
+  }
+}
 
 async function changeLockType(lvm: Session, vg: VolumeGroup, type: string): Promise<void> {
   if (isForced(lvm)) {
@@ -140,9 +152,11 @@ export const vgchange: Command = {
     );
     return forms.length === 1 && (!OWNERSHIP.some(has) || (!has('activate') && (operands.length > 0 || has('select'))));
   },
-  run(lvm) {
+  async run(lvm) {
     const { given } = lvm;
     if (given.has('lockstart') || given.has('lockstop')) return changeLocking(lvm);
+    if (OWNERSHIP.some(given.has) && !isForced(lvm) && !(await lockOwnership(lvm))) return;
+
     const mode = given.value('activate');
     const writes = PROPERTIES.some(given.has);
     const intent = {
