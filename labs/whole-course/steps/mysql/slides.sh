@@ -16,6 +16,7 @@ node4# pcs property set no-quorum-policy=freeze
 node4# pcs resource create dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence --group gfs2_locking
 node4# pcs resource create lvmlockd-gfs2 ocf:heartbeat:lvmlockd op monitor interval=30s on-fail=fence --group gfs2_locking
 node4# pcs resource clone gfs2_locking meta interleave=true --wait
+node4# for volume in $(pcs resource status | awk '/LVM-activate/ {print $2}'); do pcs constraint order start gfs2_locking-clone then $volume kind=Optional; done
 # The file system.
 node4# vgcreate --shared vg_gfs2 /dev/sdg1
 node4# lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
