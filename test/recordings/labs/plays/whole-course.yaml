@@ -21,6 +21,10 @@ show:
   - dlm_tool ls | grep -E '^(name|members)' | sort
   - ss -ltn | grep -o '[0-9.*]*:3306 ' && mysql -Ne 'select "MySQL answers"'
   - grep -s . /ha_sdc/note /mnt/vdo/note /mnt/test_nfs/note /gfs2-share/note
+corrected: >-
+  At first the real node3 couldn't take two volumes back after its boot, since `lvmlockd` wasn't running yet and a system ID needs its lock.
+  The slides on GFS2 now order the earlier volumes after the lock managers.
+  Without that order, the simulator now loses this race too, but only for one of the two.
 standIns:
   - name: earlier steps
     note: The real nodes begin with the target's three disks and no cluster, in place of the steps before LVM. The simulator plays those too.
@@ -33,6 +37,8 @@ standIns:
       (pcs cluster setup .*) (--enable --start --wait)$: $1 totem token=10000 $2=600
       pcs (cluster (start|stop) --all|quorum device (add|remove)): $& --request-timeout=600
       op monitor interval=\d+s(?= on-fail): $& timeout=200s
+  - name: one PID file
+    note: Debian's Apache has one PID file, so a probe of the second site stops the first one, which the cluster starts again. No checkpoint shows that.
   - name: qnetd
     note: qnetd runs as root, without the certificates that Debian creates.
     setup: |
