@@ -517,6 +517,9 @@ steps:
               otherwise: {ko: $node에 아직 tomcat이 설치되어 있습니다., en: tomcat is still installed on $node.}
     exercise:
       lab: tomcat
+      # No hint may lift a ban that keeps the web site off node2.
+      replace:
+        "starts-with(@id, 'cli-ban-')": "starts-with(@id, 'cli-ban-') and @node!='node2.example.com'"
       rebuilds: [tomcat]
       without: [existing]
       # It may follow ha_lvm_group, which the web site keeps off node2.
