@@ -140,7 +140,9 @@ hints:
     each: [node4]
     when: &add-if "!file('$node', '/etc/passwd').contains('\\ncluster-monitor:')"
     nudge: &id {ko: $node에서 id cluster-monitor를 실행해 봅니다., en: Run id cluster-monitor on $node.}
-    diagnosis: &add-why {ko: ACL 사용자는 리눅스 계정이며 노드마다 따로 만듭니다. haclient 그룹에 속해야 클러스터에 접속할 수 있습니다., en: 'An ACL user is a Linux account, and each node has its own. Only members of haclient can connect to the cluster.'}
+    diagnosis: &add-why
+      ko: ACL 사용자는 노드마다 따로 만드는 Linux 계정이며, haclient 그룹에 속해야 합니다.
+      en: An ACL user is a Linux account of each node, and must be in haclient.
     command: &add {machine: $node, type: adduser -G haclient cluster-monitor && echo readworld | passwd --stdin cluster-monitor}
   - goal: account
     each: [node4]
@@ -163,7 +165,9 @@ hints:
   - goal: role
     when: cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id]")
     nudge: *permits
-    diagnosis: {ko: 사용자는 할당된 모든 역할의 권한을 가집니다. ACL 사용자를 삭제하고 읽기 전용 역할만 다시 할당합니다., en: 'A user has the permissions of all its roles. Delete the ACL user, then assign only a read-only role.'}
+    diagnosis:
+      ko: cluster-monitor의 역할에 쓰기 권한이 있으므로, ACL 사용자를 지우고 읽기 역할만 줍니다.
+      en: A role of cluster-monitor can write, so delete the ACL user and assign only a read-only role.
     command: &drop-user {machine: node4, type: pcs acl user delete cluster-monitor}
   - goal: role
     when: cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_group[@id='haclient']/role/@id]")
@@ -194,7 +198,9 @@ hints:
   - goal: reads
     when: cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@kind='deny']")
     nudge: *permits
-    diagnosis: &deny {ko: deny 권한이 CIB의 일부를 가립니다. 삭제한 뒤 read 권한만으로 다시 만듭니다., en: 'A deny permission hides part of the CIB. Delete it, then start again with read only.'}
+    diagnosis: &deny
+      ko: deny 권한이 CIB의 일부를 가리므로, 지우고 read 권한만으로 다시 만듭니다.
+      en: A deny permission hides part of the CIB, so start again with read only.
     command: *drop-role
   - goal: reads
     when: cib('node4', "//acl_role[acl_permission/@kind='deny'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id]")
@@ -205,7 +211,9 @@ hints:
   - goal: reads
     when: "!cib('node4', \"//acl_role[@id='monitor-ro']/acl_permission[@kind='read' and @xpath='/cib']\")"
     nudge: *permits
-    diagnosis: {ko: 설정은 /cib/configuration에 있고 상태는 /cib/status에 있습니다. /cib 전체의 읽기를 허용합니다., en: 'The configuration is in /cib/configuration and the status in /cib/status. Allow reading all of /cib.'}
+    diagnosis:
+      ko: 구성과 상태를 모두 보려면 /cib 전체를 읽을 수 있어야 합니다.
+      en: To see both the configuration and the status, the role must read all of /cib.
     command: {machine: node4, type: pcs acl permission add monitor-ro read xpath /cib}
   - {goal: reads, when: "cib('node4', \"//acl_target[(@name|@id[not(../@name)])='cluster-monitor'][not(role/@id='monitor-ro')]\")", nudge: *roles, diagnosis: *assign-why, command: *assign}
 
@@ -234,14 +242,27 @@ hints:
     command: {machine: $node, type: "sed -i '/ cluster-monitor@/d' /root/.ssh/authorized_keys"}
   - goal: refused
     nudge: {ko: 각 노드에서 cluster-monitor로 find /etc ! -type l -writable을 실행해 봅니다., en: Run find /etc ! -type l -writable as cluster-monitor on each node.}
-    diagnosis: {ko: ACL은 CIB만 보호합니다. 시스템의 파일은 root가 소유하고 root만 쓸 수 있어야 합니다., en: "ACLs protect only the CIB. The system's files must belong to root, and nobody else may write them."}
+    diagnosis:
+      ko: ACL은 CIB만 보호하므로, 시스템 파일은 root만 소유하고 쓸 수 있어야 합니다.
+      en: ACLs protect only the CIB, so only root may own or write the system's files.
     command:
       machine: node4
-      type: >-
-        for n in node{1..4}; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'find /etc /usr/sbin /usr/lib/ocf ! -type l \( -user cluster-monitor -o -perm /022 \)
-        -exec chown root {} \; -exec chmod go-w {} \;'; done
+      type: |-
+        for n in node{1..4}; do
+          sshpass -p centos ssh -o StrictHostKeyChecking=no $n '
+            find /etc /usr/sbin /usr/lib/ocf ! -type l -user cluster-monitor -exec chown root {} \;
+            find /etc /usr/sbin /usr/lib/ocf ! -type l -perm /022 -exec chmod go-w {} \;'
+        done
 
-  - {goal: everywhere, each: *others, when: *add-if, nudge: *id, diagnosis: *add-why, command: *add}
+  - goal: everywhere
+    each: [node1, node2, node3]
+    when: >-
+      !file('$node', '/etc/passwd').contains('\ncluster-monitor:')
+    nudge: {ko: $node에서 id cluster-monitor를 실행해 봅니다., en: Run id cluster-monitor on $node.}
+    diagnosis:
+      ko: ACL 사용자는 노드마다 따로 만드는 Linux 계정이며, haclient 그룹에 속해야 합니다.
+      en: An ACL user is a Linux account of each node, and must be in haclient.
+    command: {machine: $node, type: adduser -G haclient cluster-monitor && echo readworld | passwd --stdin cluster-monitor}
   - {goal: everywhere, each: *others, when: *passwd-if, nudge: *passwd-look, diagnosis: *passwd-why, command: *passwd}
   - {goal: everywhere, each: *others, when: *group-if, nudge: *id, diagnosis: *group-why, command: *group}
 
@@ -250,6 +271,21 @@ hints:
     nudge: {ko: pcs status의 Resource management 경고를 읽어 봅니다., en: Read what pcs status says about resource management.}
     diagnosis: {ko: maintenance-mode가 켜져 있습니다. root로 다시 끕니다., en: maintenance-mode is on. Switch it off as root.}
     command: {machine: node4, type: pcs property set maintenance-mode=false}
+
+  - goal: standby
+    nudge: {ko: cluster-monitor에게는 어떤 역할이 적용됩니까?, en: Which roles apply to cluster-monitor?}
+    diagnosis:
+      ko: 사용자와 그 그룹의 역할이 모두 적용되므로, 어느 것에도 write가 없어야 합니다.
+      en: The roles of the user and of its groups all count, so none of them may write.
+    command: {machine: node4, type: pcs acl}
+  - goal: node4-off
+    nudge:
+      ko: node4가 꺼지면 cluster-monitor는 어디에서 상태를 봅니까?
+      en: Where does cluster-monitor read the status while node4 is off?
+    diagnosis:
+      ko: 역할은 모든 노드가 공유하지만, 계정과 그룹은 노드마다 만들어야 합니다.
+      en: Roles are shared by all nodes, but the account and its groups are needed on each.
+    command: {machine: node1, type: id cluster-monitor; pcs acl}
 
 exam:
   - id: standby

@@ -81,7 +81,9 @@ hints:
       !('alert_smtp.sh' in machines.$node.alerts.agents && machines.$node.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient'
       && file('$node', '/var/lib/pacemaker/alert_smtp.sh').contains('mail'))
     nudge: {ko: $node에서 ls -l /var/lib/pacemaker를 확인합니다., en: Check ls -l /var/lib/pacemaker on $node.}
-    diagnosis: {ko: 각 노드는 자기 디스크에 있는 스크립트를 hacluster 계정으로 실행합니다. 클러스터는 이 파일을 복사해 주지 않습니다., en: Each node runs its own copy of the script as hacluster. The cluster does not distribute the file.}
+    diagnosis:
+      ko: 클러스터는 파일을 배포하지 않으므로, 노드마다 hacluster가 실행할 스크립트가 필요합니다.
+      en: The cluster copies no files, so each node needs its own script for hacluster to run.
     command: {machine: $node, type: install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh}
   - goal: alert
     when: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/select[not(select_fencing)]")
@@ -89,25 +91,33 @@ hints:
     diagnosis: {ko: 'select가 없는 알림은 노드, 리소스, 펜싱 이벤트를 모두 받습니다.', en: 'Without select, an alert receives node, resource and fencing events.'}
     command: {machine: node4, type: "cibadmin --delete --xpath \"//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/select\""}
   - goal: alert
+    when: cib('node4', "//alert[@id='alert_smtp'][@path!='/var/lib/pacemaker/alert_smtp.sh']")
+    nudge: {ko: pcs alert 출력을 확인합니다., en: Check pcs alert.}
+    diagnosis: {ko: alert_smtp의 path가 설치한 스크립트의 경로와 다릅니다., en: The path of alert_smtp isn't that of the installed script.}
+    command: {machine: node4, type: pcs alert update alert_smtp path=/var/lib/pacemaker/alert_smtp.sh}
+  - goal: alert
     when: "!cib('node4', \"//alert[@id='alert_smtp']\") && !('/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths)"
     nudge: &alerts {ko: pcs alert를 확인합니다., en: Check pcs alert.}
     diagnosis: {ko: 스크립트의 경로를 알림으로 등록합니다., en: Register the path of the script as an alert.}
     command: &create {machine: node4, type: pcs alert create id=alert_smtp description="Mail events to root" path=/var/lib/pacemaker/alert_smtp.sh}
   - goal: alert
-    when: cib('node4', "//alert[@id='alert_smtp']")
-    nudge: *alerts
-    diagnosis: {ko: 알림에 수신자를 추가합니다., en: Add the recipient to the alert.}
-    command: {machine: node4, type: pcs alert recipient add alert_smtp value=root@localhost}
-  - goal: alert
-    when: size(machines.node4.alerts.paths) > 0
-    nudge: *alerts
-    diagnosis: {ko: pcs alert recipient add로 기존 알림에 수신자를 추가하거나 본문의 이름으로 알림을 새로 만듭니다., en: 'Add the recipient to your alert with pcs alert recipient add, or create the alert under the id that the text uses.'}
-    command: *create
+    when: >-
+      '/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths
+      && !cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/recipient[@value='root@localhost']")
+    nudge: {ko: pcs alert 출력을 확인합니다., en: Check pcs alert.}
+    diagnosis:
+      ko: 메일 주소는 알림의 수신자로 지정하는데, root@localhost 수신자가 없습니다.
+      en: An alert takes its address from a recipient, and root@localhost isn't one yet.
+    command:
+      machine: node4
+      type: pcs alert recipient add fact(cibValue('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']", 'id')) value=root@localhost
   - goal: mail
     each: *nodes
     when: "!(machines.$node.units.postfix.active && machines.$node.units.postfix.enabled)"
     nudge: {ko: $node에서 mailq와 systemctl status postfix를 확인합니다., en: Check mailq and systemctl status postfix on $node.}
-    diagnosis: {ko: 스크립트는 메일을 sendmail에 넘기기만 합니다. 배달하려면 postfix가 실행 중이어야 하고 부팅할 때도 시작되도록 설정되어 있어야 합니다., en: 'The script only hands the message to sendmail. To deliver it, Postfix must be running and enabled at boot.'}
+    diagnosis:
+      ko: 메일이 전달되려면 Postfix가 실행 중이고 부팅할 때도 시작되어야 합니다.
+      en: Mail is delivered only if Postfix is running and enabled at boot.
     command: {machine: $node, type: dnf -y install postfix s-nail && systemctl enable --now postfix}
   - goal: mail
     each: *nodes
@@ -115,6 +125,32 @@ hints:
     nudge: {ko: pcs status를 확인합니다., en: Check pcs status.}
     diagnosis: {ko: $node에서 클러스터가 중지되어 있습니다., en: The cluster is stopped on $node.}
     command: {machine: $node, type: pcs cluster start --wait=60}
+
+  - goal: [mail, node-lost, other-node-lost]
+    when: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/select[not(select_nodes) or not(select_resources)]")
+    nudge: {ko: cibadmin -Q -o alerts에서 select를 찾습니다., en: Look for select in cibadmin -Q -o alerts.}
+    diagnosis: {ko: 알림의 select가 노드나 리소스 이벤트를 걸러 냅니다., en: The alert's select leaves out node or resource events.}
+    command:
+      machine: node4
+      type: cibadmin --delete --xpath "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/select"
+  - goal: [node-lost, other-node-lost]
+    nudge: {ko: 노드가 사라졌다는 메일은 어느 노드가 보냅니까?, en: Which node sends the mail about a lost node?}
+    diagnosis:
+      ko: 남은 노드가 저마다 보내므로, 모든 노드에서 스크립트와 Postfix가 작동해야 합니다.
+      en: Each remaining node sends its own, so the script and Postfix must work on all of them.
+    command: {machine: node4, type: pcs alert config; ls -l /var/lib/pacemaker}
+  - goal: [restart, weaknesses]
+    each: [node1, node2, node3, node4]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: restart
+    nudge: {ko: 재부팅한 뒤에는 누가 메일을 전달합니까?, en: Who delivers mail after a reboot?}
+    diagnosis:
+      ko: 모든 노드에서 Postfix와 클러스터가 enable되어 있고, 스크립트가 디스크에 있어야 합니다.
+      en: Every node needs Postfix and the cluster enabled, and the script on its disk.
+    command: {machine: node4, type: systemctl is-enabled postfix pacemaker}
 
 exam:
   - id: node-lost

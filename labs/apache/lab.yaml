@@ -148,13 +148,21 @@ hints:
     diagnosis: {ko: 에이전트는 상태 페이지를 읽지 못하면 서버가 실패했다고 판단합니다., en: The agent considers the server failed if it cannot fetch the status page.}
     command:
       machine: node1
-      type: printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf
+      type: |-
+        cat > /etc/httpd/conf.d/server-status.conf <<EOF
+        <Location /server-status>
+        SetHandler server-status
+        Require local
+        </Location>
+        EOF
 
   - goal: service
     when: >-
       has(lvm('node1').vgs.vg_web) && size(lvm('node1').vgs.vg_web.luns) < size(lvm('node1').vgs.vg_web.pvs)
     nudge: {ko: node1에서 pvs를 실행합니다., en: Run pvs on node1.}
-    diagnosis: {ko: vg_web이 로컬 디스크에 있습니다. 그룹과 함께 삭제하고 공유 디스크에 다시 만듭니다., en: 'vg_web is on a local disk. Delete it and its resource group, then create it on a shared one.'}
+    diagnosis:
+      ko: vg_web에 로컬 디스크가 있으므로, 데이터와 web_group까지 삭제하고 공유 디스크에 다시 만듭니다.
+      en: vg_web has a local disk, so delete it, with its data and web_group, and use a shared one.
     command:
       machine: node1
       type: >-
@@ -164,13 +172,16 @@ hints:
       'vg_web' in lvm('node1').vgs && [lvm('node1').vgs['vg_web'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
       && size(resources('Filesystem for~web_group')) == 0
     nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
-    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    diagnosis: &type-why
+      ko: 파일 시스템이 XFS가 아니며, 포맷하면 파일이 지워지므로 복사해 두었다가 복원합니다.
+      en: The file system isn't XFS, and formatting erases it, so copy its files away and back.
     command:
       machine: node1
-      type: >-
-        vgchange -ay vg_web;
-        lv=$(ls /dev/vg_web/*); copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+      type: |-
+        vgchange -ay vg_web
+        lv=$(ls /dev/vg_web/*)
+        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved-web/. /mnt && umount /mnt
   - goal: service
     when: >-
       'vg_web' in lvm('node1').vgs && [lvm('node1').vgs['vg_web'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -179,11 +190,13 @@ hints:
     diagnosis: *type-why
     command:
       machine: runs(LVM-activate for~web_group)
-      type: >-
-        pcs resource disable resource(Filesystem for~web_group) --wait=120 &&
-        lv=$(ls /dev/vg_web/*) && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
-        pcs resource update resource(Filesystem for~web_group) fstype=xfs; pcs resource enable resource(Filesystem for~web_group) --wait=120
+      type: |-
+        pcs resource disable resource(Filesystem for~web_group) --wait=120
+        lv=$(ls /dev/vg_web/*)
+        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved-web/. /mnt && umount /mnt
+        pcs resource update resource(Filesystem for~web_group) fstype=xfs
+        pcs resource enable resource(Filesystem for~web_group) --wait=120
   - goal: service
     when: "!has(lvm('node1').vgs.vg_web)"
     nudge: &vgs {ko: node1에서 vgs와 lsblk -f를 실행합니다., en: Run vgs and lsblk -f on node1.}
@@ -218,7 +231,9 @@ hints:
     when: >-
       !apart('web_group', 'ha_httpd')
     nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
-    diagnosis: {ko: 두 그룹이 한 노드에 있으면 80번 포트와 /var/www/html이 충돌합니다., en: 'On one node, the two groups would compete for port 80 and /var/www/html.'}
+    diagnosis:
+      ko: 두 그룹을 항상 다른 노드에 두려면 점수가 -INFINITY인 코로케이션이 필요합니다.
+      en: Only a colocation with -INFINITY keeps the two groups on different nodes wherever they move.
     command: {machine: node1, type: pcs constraint colocation add web_group with ha_httpd score=-INFINITY}
   - goal: service
     when: >-
@@ -249,11 +264,13 @@ hints:
       "//group[@id='web_group'][*[starts-with(@type, 'IPaddr')]]/*[@type='LVM-activate']/following-sibling::*[@type='Filesystem']/following-sibling::*[@id='web_srv']")
     nudge: *status
     diagnosis:
-      ko: 그룹은 나열된 순서대로 시작합니다. web_group에 볼륨, 파일 시스템, 가상 IP, 웹 서버 순서로 넣습니다.
-      en: 'A group starts its members in order. Put them in web_group as volume, file system, virtual IP, server.'
+      ko: web_group은 볼륨, 파일 시스템, 가상 IP, 서버 순서로 시작해야 합니다.
+      en: web_group must start in the order volume, file system, virtual IP, server.
     command:
       machine: node1
-      type: pcs resource group add web_group resource(LVM-activate for~web_group); pcs resource group add web_group resource(Filesystem for~web_group) resource(ocf ip=192.168.90.254) web_srv --after resource(LVM-activate for~web_group)
+      type: |-
+        pcs resource group add web_group resource(LVM-activate for~web_group)
+        pcs resource group add web_group resource(Filesystem for~web_group) resource(ocf ip=192.168.90.254) web_srv --after resource(LVM-activate for~web_group)
   - goal: service
     when: size(resources('web_srv')) > 0 && resources('web_srv').exists(r, r.parameters.exists(p, p == 'statusurl' && !r.parameters[p].matches('^https?://(127.0.0.1|localhost)(:80)?/server-status')))
     nudge: {ko: pcs resource config web_group을 확인합니다., en: Check pcs resource config web_group.}
@@ -270,9 +287,110 @@ hints:
     when: runs('Filesystem directory=/var/www/html') != '' && !file(runs('Filesystem for~web_group'), '/var/www/html/index.html').contains('Hello ApACHE')
     nudge: {ko: web_group이 실행되는 노드에서 /var/www/html/index.html을 확인합니다., en: Read /var/www/html/index.html on the node that runs web_group.}
     diagnosis:
-      ko: 공유 볼륨의 index.html에 "Hello ApACHE"가 없습니다. 마운트하기 전에 그 디렉터리에 쓴 파일은 가려집니다.
-      en: index.html on the shared volume does not say "Hello ApACHE". A mount hides files that were written to the directory before it.
+      ko: 공유 볼륨의 index.html에 "Hello ApACHE"가 없으며, 마운트하기 전에 쓴 파일은 가려집니다.
+      en: index.html on the volume lacks "Hello ApACHE", and a mount hides files written before it.
     command: {machine: runs(Filesystem for~web_group), type: echo "Hello ApACHE" > /var/www/html/index.html}
+
+  - goal: service
+    when: >-
+      runs('Filesystem for~web_group') != ''
+      && label(runs('Filesystem for~web_group'), '/var/www/html/index.html') == 'unlabeled_t'
+    nudge:
+      ko: web_group을 실행하는 노드에서 ls -Z /var/www/html을 실행합니다.
+      en: Run ls -Z /var/www/html on the node that runs web_group.
+    diagnosis: {ko: 페이지에 SELinux 레이블이 없어 Apache가 읽을 수 없습니다., en: "The page has no SELinux label, so Apache may not read it."}
+    command: {machine: runs(Filesystem for~web_group), type: restorecon -R /var/www/html}
+  - goal: existing
+    nudge:
+      ko: web_group을 만드는 동안 ha_httpd가 중지되거나 옮겨진 적이 있습니까?
+      en: Has ha_httpd stopped or moved while you built web_group?
+    diagnosis:
+      ko: 새 그룹이 기존 그룹을 피해야 하며, 중단이 있었다면 그 전으로 되돌립니다.
+      en: The new group must avoid the old one, and only going back undoes a break.
+    command: {machine: node1, type: pcs status; pcs constraint}
+  - goal: fencing
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: fencing
+    when: machines.node1.cluster.dc != '' && size(resources('stonith')) == 0
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: 펜스 장치가 없으므로 장애가 난 노드의 리소스를 복구할 수 없습니다.
+      en: There is no fence device, so nothing can be recovered from a failed node.
+    command:
+      machine: node1
+      type: pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='node1.example.com:node1;node2.example.com:node2;node3.example.com:node3'
+  - goal: fencing
+    nudge: {ko: 어느 장치가 어느 노드를 펜싱합니까?, en: Which device fences which node?}
+    diagnosis:
+      ko: 노드마다 활성화된 장치가 있어야 하고, 그 장치의 주소와 계정, 노드 이름이 맞아야 합니다.
+      en: Every node needs an enabled device with the right address, login and node name.
+    command: {machine: node1, type: pcs stonith config}
+  - goal: selinux
+    each: [node1, node2, node3]
+    when: >-
+      machines.$node.running && (file('$node', '/sys/fs/selinux/enforce').startsWith('0')
+      || file('$node', '/etc/selinux/config').matches('(?m)^SELINUX=(permissive|disabled)'))
+    nudge: {ko: $node에서 getenforce와 /etc/selinux/config를 확인합니다., en: Check getenforce and /etc/selinux/config on $node.}
+    diagnosis: {ko: "SELinux는 지금도, 재부팅한 뒤에도 enforcing 모드여야 합니다.", en: SELinux must be enforcing both now and after a reboot.}
+    command:
+      machine: $node
+      type: |-
+        sed -i 's/^SELINUX=.*/SELINUX=enforcing/' /etc/selinux/config
+        setenforce 1
+  - goal: [apart, power, reboot, weaknesses]
+    when: cib('node1', "//rsc_location[@rsc='web_group' and @node!='node4.example.com'][@node][starts-with(@score, '-')]")
+    nudge: {ko: pcs constraint location --full 출력을 확인합니다., en: Check pcs constraint location --full.}
+    diagnosis:
+      ko: 음수 위치 점수가 있는 노드는 서비스를 넘겨받지 못할 수 있습니다.
+      en: A negative location score can keep a node from taking the service over.
+    command:
+      machine: node1
+      type: pcs constraint delete fact(cibValue('node1', "//rsc_location[@rsc='web_group' and @node!='node4.example.com'][@node][starts-with(@score, '-')]", 'id'))
+  - goal: [power, weaknesses]
+    each: [LVM-activate for~web_group, Filesystem for~web_group, ocf ip=192.168.90.254, web_srv]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [power, reboot, weaknesses]
+    each: [node1, node2, node3]
+    when: file('$node', '/etc/fstab').matches(r'(?m)^[^#\n]*\s/var/www/html\s')
+    nudge: {ko: $node의 /etc/fstab을 읽어 봅니다., en: Read /etc/fstab on $node.}
+    diagnosis: {ko: 클러스터만 마운트해야 하는 볼륨이 fstab에 있습니다., en: fstab lists a volume that only the cluster may mount.}
+    command: {machine: $node, type: sed -i '\|\s/var/www/html\s|d' /etc/fstab}
+  - goal: [power, reboot, weaknesses]
+    each: [node1, node2, node3]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: apart
+    nudge: {ko: 노드가 하나만 남으면 어느 그룹이 그 노드를 차지합니까?, en: Which group gets the last node?}
+    diagnosis:
+      ko: 두 그룹 모두 node2에서 실행될 수 있어야 하고, 코로케이션은 그룹 전체에 걸어야 합니다.
+      en: Both must be allowed on node2, and the colocation must be between the whole groups.
+    command: {machine: node1, type: pcs constraint --full}
+  - goal: power
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 리소스가 지정한 설정 파일과 상태 페이지가 모든 노드에 있어야 합니다.
+      en: Every node needs the configuration file and the status page that the resource names.
+    command: {machine: node1, type: pcs resource config web_group}
+  - goal: reboot
+    nudge: {ko: node1이 부팅할 때 무엇이 스스로 시작됩니까?, en: What starts by itself when node1 boots?}
+    diagnosis:
+      ko: 클러스터와 iSCSI 로그인은 시작되어야 하지만, httpd와 마운트는 그러면 안 됩니다.
+      en: The cluster and the iSCSI login must, but neither httpd nor the mount may.
+    command: {machine: node1, type: systemctl is-enabled pacemaker iscsi httpd; cat /etc/fstab}
 
 exam:
   - id: apart

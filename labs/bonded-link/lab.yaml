@@ -68,27 +68,68 @@ hints:
   - goal: repair
     nudge: *state
     diagnosis:
-      ko: 케이블을 모두 꽂고 miimon을 설정합니다. 바꾼 프로필은 다시 활성화해야 적용됩니다.
-      en: Plug in both cables, and set miimon. A changed profile takes effect when it is activated again.
+      ko: 두 케이블을 모두 꽂고 miimon을 설정한 뒤, 프로필을 다시 활성화해야 합니다.
+      en: Both cables must be in, and the profile needs miimon and a new activation.
     command:
       machine: node2
-      type: pcs cluster stop; nmcli con mod bond0 bond.options mode=active-backup,miimon=100; nmcli con up bond0; pcs cluster start --wait
+      type: |-
+        pcs cluster stop
+        nmcli con mod bond0 bond.options mode=active-backup,miimon=100
+        nmcli con up bond0
+        pcs cluster start --wait
+  - goal: build
+    when: "!files('node1', '/etc/NetworkManager/system-connections').contains('bond')"
+    nudge: {ko: 두 노드의 nmcli con과 ip -br addr을 비교합니다., en: Compare nmcli con and ip -br addr on the two nodes.}
+    diagnosis:
+      ko: 기존 eth1 프로필 대신 본드의 프로필이 주소를 갖고, 포트마다 주소 없는 프로필을 둡니다.
+      en: The bond takes the address from the old profile eth1, and each port gets a profile without one.
+    command:
+      machine: node1
+      type: |-
+        pcs cluster stop --force
+        nmcli con delete eth1
+        nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=100 ipv4.method manual ipv4.addresses 192.168.90.110/24
+        nmcli con add type ethernet ifname eth1 con-name bond0-eth1 master bond0
+        nmcli con add type ethernet ifname eth2 con-name bond0-eth2 master bond0
+        pcs cluster start --wait
   - goal: build
     nudge: {ko: 두 노드의 nmcli con과 ip -br addr을 비교합니다., en: Compare nmcli con and ip -br addr on the two nodes.}
     diagnosis:
-      ko: 주소는 본드의 프로필에 두고, 포트마다 주소 없는 프로필을 만듭니다. 기존 eth1 프로필이 남아 있으면 포트를 차지합니다.
-      en: The bond's profile has the address, and each port has a profile without one. The old profile eth1 would keep its interface.
+      ko: 본드에는 active-backup과 miimon, 포트 두 개가 필요하며, 이 명령은 eth0 외의 프로필을 지우고 새로 만듭니다.
+      en: The bond needs active-backup, miimon and two ports, so this replaces every profile but eth0's.
     command:
       machine: node1
-      type: >-
-        pcs cluster stop --force; for profile in $(nmcli -g UUID,DEVICE con | grep -vE ':(eth0|lo)$' | cut -d: -f1); do nmcli con delete $profile; done;
-        nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=100 ipv4.method manual ipv4.addresses 192.168.90.110/24;
-        for port in eth1 eth2; do nmcli con add type ethernet ifname $port con-name bond0-$port master bond0; nmcli con up bond0-$port; done;
+      type: |-
+        pcs cluster stop --force
+        for profile in $(nmcli -g UUID,DEVICE con | grep -vE ':(eth0|lo)$' | cut -d: -f1); do nmcli con delete $profile; done
+        nmcli con add type bond ifname bond0 con-name bond0 bond.options mode=active-backup,miimon=100 ipv4.method manual ipv4.addresses 192.168.90.110/24
+        for port in eth1 eth2; do nmcli con add type ethernet ifname $port con-name bond0-$port master bond0; nmcli con up bond0-$port; done
         pcs cluster start --wait
   - goal: back
     nudge: {ko: pcs status에서 두 노드의 상태를 확인합니다., en: Check both nodes in pcs status.}
     diagnosis: {ko: 작업을 마친 노드에서 클러스터를 다시 시작합니다., en: Start the cluster again on the node that you worked on.}
     command: {machine: node1, type: pcs cluster start --all --wait}
+
+  - goal: safe
+    nudge: {ko: 두 노드의 클러스터를 동시에 중지한 적이 있습니까?, en: Has the cluster been stopped on both nodes at once?}
+    diagnosis:
+      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
+      en: Once this goal is broken, only going back to before that moment restores it.
+    command: {machine: node1, type: pcs status}
+  - goal: [switches, reboot-eth1]
+    each: [node1, node2]
+    when: file('$node', '/etc/NetworkManager/system-connections/bond0-eth2.nmconnection').contains('autoconnect=false')
+    nudge: {ko: $node에서 nmcli con show bond0-eth2 출력을 확인합니다., en: Check nmcli con show bond0-eth2 on $node.}
+    diagnosis:
+      ko: autoconnect가 꺼져 있어 재부팅하면 이 포트가 본드에서 빠집니다.
+      en: With autoconnect off, this port is missing from the bond after a reboot.
+    command: {machine: $node, type: nmcli con mod bond0-eth2 connection.autoconnect yes}
+  - goal: [switches, reboot-eth1]
+    nudge: {ko: 재부팅한 뒤에도 본드에 포트가 두 개 있습니까?, en: Does each bond still have two ports after a reboot?}
+    diagnosis:
+      ko: 모든 프로필이 자동으로 연결되고, miimon이 토큰 타임아웃보다 훨씬 짧아야 합니다.
+      en: Every profile must connect automatically, and miimon must be far shorter than the token timeout.
+    command: {machine: node1, type: nmcli con; cat /proc/net/bonding/*}
 
 exam:
   - id: switches

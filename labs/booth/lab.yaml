@@ -137,7 +137,7 @@ hints:
     diagnosis: &setup-why {ko: 사이트마다 별도의 클러스터가 필요합니다., en: Each site needs its own cluster.}
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com &&
         pcs cluster setup siteA node1.example.com node2.example.com --enable --start --wait=90
   - goal: clusters
@@ -146,7 +146,7 @@ hints:
     diagnosis: *setup-why
     command:
       machine: node3
-      type: >-
+      type: |-
         pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com &&
         pcs cluster setup siteB node3.example.com node4.example.com --enable --start --wait=90
   - goal: clusters
@@ -163,9 +163,18 @@ hints:
     command: {machine: $node, type: pcs cluster enable --all}
 
   - goal: fencing
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: fencing
     when: machines.node1.cluster.quorate && !cib('node1', "//primitive[@class='stonith']//nvpair[contains(@value, 'node')]") && !('fence' in machines.node1.cluster.resources)
     nudge: &fence-look {ko: 각 사이트에서 pcs stonith를 확인합니다., en: Check pcs stonith at each site.}
-    diagnosis: &fence-why {ko: booth는 사이트 내부의 펜싱을 대신하지 않습니다. 펜스 장치가 없으면 리소스가 시작되지 않습니다., en: 'booth does not replace fencing within a site. Without a fence device, no resource starts.'}
+    diagnosis: &fence-why
+      ko: booth는 사이트 안의 펜싱을 대신하지 않으므로, 사이트마다 펜스 장치가 필요합니다.
+      en: booth doesn't replace fencing within a site, so each site needs a fence device.
     command:
       machine: node1
       type: pcs stonith create fence fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map="node1.example.com:node1;node2.example.com:node2" pcmk_delay_base="node1.example.com:5s;node2.example.com:0s"
@@ -189,11 +198,17 @@ hints:
       .all(line, machines.node1.site.boothConf.matches(line))
     nudge: {ko: node1에서 pcs booth config를 확인합니다., en: Check pcs booth config on node1.}
     diagnosis: {ko: '설정에는 두 사이트의 가상 IP, 중재자의 주소, 티켓이 필요합니다.', en: 'The configuration needs the virtual IPs of both sites, the address of the arbitrator, and the ticket.'}
-    command: {machine: node1, type: pcs booth setup sites 192.168.90.221 192.168.90.222 arbitrators 192.168.90.150 --force && pcs booth ticket add webticket expire=120 timeout=5}
+    command:
+      machine: node1
+      type: |-
+        pcs booth setup sites 192.168.90.221 192.168.90.222 arbitrators 192.168.90.150 --force &&
+        pcs booth ticket add webticket expire=120 timeout=5
   - goal: config
     when: machines.node2.site.boothFiles != machines.node1.site.boothFiles
     nudge: &copy-look {ko: 각 머신의 pcs booth config 출력을 비교합니다., en: Compare the output of pcs booth config on the machines.}
-    diagnosis: &copy-why {ko: 모든 머신의 설정과 키가 같아야 합니다. sync는 같은 클러스터의 노드에 배포하고 pull은 다른 머신에서 가져옵니다., en: 'All machines need the same configuration and key. sync distributes them within a cluster, and pull fetches them from another machine.'}
+    diagnosis: &copy-why
+      ko: 모든 머신에 같은 설정과 키가 있어야 하므로, 클러스터 안에서는 sync로, 밖에서는 pull로 복사합니다.
+      en: All machines need the same configuration and key, by sync within a cluster and pull elsewhere.
     command: {machine: node1, type: pcs booth sync}
   - goal: config
     each: [node3, arbitrator]
@@ -213,7 +228,9 @@ hints:
       machines.$node.site.boothTickets.exists(t, t.name == 'webticket' && (t.expire != 120.0 || t.timeout != 5.0))
       && !machines.node1.site.boothConf.matches(r'webticket\W+expire = 120\s+timeout = 5\s')
     nudge: {ko: pcs booth config에서 티켓의 옵션을 확인합니다., en: Check the ticket's options in pcs booth config.}
-    diagnosis: {ko: expire는 사이트 장애 뒤에 다른 사이트가 기다리는 시간입니다. 티켓을 다시 정의하고 설정을 배포합니다., en: 'expire is how long the other site waits after a failure. Define the ticket again, then distribute the configuration.'}
+    diagnosis:
+      ko: 티켓의 expire나 timeout이 과제와 다르므로, 티켓을 다시 정의합니다.
+      en: The ticket's expire or timeout isn't the one in the task, so define the ticket again.
     command:
       machine: node1
       type: >-
@@ -251,7 +268,9 @@ hints:
   - goal: daemons
     when: cib('node1', "//primitive[@type='booth-site']") && !cib('node1', "//nvpair[@name='ip' and @value='192.168.90.221']")
     nudge: *ip-look
-    diagnosis: &other-ip {ko: booth 리소스의 가상 IP가 사이트 주소와 다릅니다. 삭제하고 다시 만듭니다., en: 'The virtual IP of the booth resource is not the address of its site. Delete the resource, then create it again.'}
+    diagnosis: &other-ip
+      ko: booth 리소스의 가상 IP가 사이트의 주소와 다르므로, 삭제하고 다시 만듭니다.
+      en: The booth resource lacks its site's address, so delete it and create it again.
     command: {machine: node1, type: pcs booth delete}
   - goal: daemons
     when: cib('node3', "//primitive[@type='booth-site']") && !cib('node3', "//nvpair[@name='ip' and @value='192.168.90.222']")
@@ -275,7 +294,9 @@ hints:
     each: *sites
     when: cib('$node', "//rsc_ticket[@loss-policy='freeze' or @ticket!='webticket']")
     nudge: &constraint {ko: $node에서 pcs constraint ticket을 확인합니다., en: Check pcs constraint ticket on $node.}
-    diagnosis: {ko: 티켓 이름이나 loss-policy가 다른 제약 조건이 있습니다. app을 비활성화한 뒤 삭제하고 다시 만듭니다., en: 'A constraint has a different ticket or loss-policy. Disable app, then delete the constraint and create it again.'}
+    diagnosis:
+      ko: 티켓이나 loss-policy가 다른 제약 조건이 있으므로, app을 중지하고 그 제약 조건을 지웁니다.
+      en: A constraint has another ticket or loss-policy, so disable app and delete the constraint.
     command: {machine: $node, type: pcs resource disable app --wait; cibadmin --delete-all --force --xpath //rsc_ticket}
   - goal: ticket
     each: *sites
@@ -301,9 +322,60 @@ hints:
     diagnosis: *stale-why
     command: {machine: $node, type: pcs booth restart}
   - goal: ticket
-    nudge: {ko: pcs booth status에서 leader를 확인합니다., en: Check the leader in pcs booth status.}
+    nudge: {ko: pcs booth status 출력을 확인합니다., en: Check pcs booth status.}
     diagnosis: {ko: 처음 한 번은 관리자가 티켓을 부여해야 합니다., en: An administrator has to grant the ticket the first time.}
     command: {machine: node1, type: pcs booth ticket grant webticket}
+
+  - goal: [site-lost, other-site-lost, first-nodes, second-nodes, weaknesses]
+    each: [node1, node3]
+    when: cib('$node', "//rsc_location[not(@rsc=//primitive[@class='stonith']/@id)][@node][starts-with(@score, '-')]")
+    nudge: {ko: $node에서 pcs constraint location --full 출력을 확인합니다., en: Check pcs constraint location --full on $node.}
+    diagnosis:
+      ko: 음수 위치 점수가 있는 노드는 booth나 app을 넘겨받지 못할 수 있습니다.
+      en: A negative location score can keep a node from taking over booth or app.
+    command:
+      machine: $node
+      type: pcs constraint delete fact(cibValue('$node', "//rsc_location[not(@rsc=//primitive[@class='stonith']/@id)][@node][starts-with(@score, '-')]", 'id'))
+  - goal: [site-lost, other-site-lost, restart, weaknesses]
+    each: [node1, node2, node3, node4, arbitrator]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [site-lost, other-site-lost]
+    nudge: {ko: 남은 사이트는 누구의 표로 티켓을 얻습니까?, en: Whose vote gets the remaining site the ticket?}
+    diagnosis:
+      ko: 남은 사이트와 중재자가 같은 키로 통신해야 하고, 그 사이트에서 app이 실행될 수 있어야 합니다.
+      en: That site and the arbitrator must reach each other, and app must be able to run there.
+    command: {machine: arbitrator, type: booth peers}
+  - goal: site-cut-off
+    nudge: {ko: 고립된 사이트는 티켓이 만료되면 무엇을 합니까?, en: What does an isolated site do when its ticket expires?}
+    diagnosis:
+      ko: booth로 부여한 티켓만 만료되며, 그때 loss-policy가 app을 중지해야 합니다.
+      en: Only a ticket from booth expires, and its loss-policy must then stop app.
+    command: {machine: node1, type: pcs constraint ticket; pcs booth status}
+  - goal: arbitrator-lost
+    nudge: {ko: 중재자가 없으면 누가 티켓 갱신에 동의합니까?, en: Who agrees to renew the ticket without the arbitrator?}
+    diagnosis:
+      ko: 두 사이트의 booth가 서로 통신해야 셋 가운데 과반이 됩니다.
+      en: The two sites are a majority only if their booth daemons reach each other.
+    command: {machine: node1, type: booth peers}
+  - goal: [first-nodes, second-nodes]
+    nudge: {ko: 사이트의 다른 노드도 booth를 실행할 수 있습니까?, en: Can each site's other node run booth too?}
+    diagnosis:
+      ko: 그 노드에도 같은 설정과 키가 있어야 하고, booth와 app이 금지되어 있지 않아야 합니다.
+      en: It needs the same configuration and key, and no ban for booth or app.
+    command: {machine: node1, type: pcs status; pcs constraint}
+  - goal: restart
+    nudge: {ko: 재부팅한 뒤에는 누가 booth를 시작합니까?, en: Who starts booth after a reboot?}
+    diagnosis:
+      ko: 사이트에서는 클러스터가, 중재자에서는 systemd가 시작해야 합니다.
+      en: The cluster must start it at the sites, and systemd on the arbitrator.
+    command: {machine: arbitrator, type: systemctl is-enabled booth@booth}
 
 # The waits allow for booth's default expiry of ten minutes.
 exam:

@@ -73,23 +73,55 @@ hints:
       en: The replicas have diverged. node2 is serving, so discard node1's changes and reconnect.
     command:
       machine: node1
-      type: >-
-        drbdadm disconnect r0; drbdadm connect --discard-my-data r0; sshpass -p centos ssh -o StrictHostKeyChecking=no node2 drbdadm adjust r0; sleep 20
+      type: |-
+        drbdadm disconnect r0
+        drbdadm connect --discard-my-data r0
+        sshpass -p centos ssh -o StrictHostKeyChecking=no node2 drbdadm adjust r0
+        sleep 20
   - goal: repaired
     each: [node1, node2]
-    when: size(machines.node1.cluster.online) == 2 && 'r0' in machines.$node.drbd.replicating && !file('$node', '/etc/drbd.d/r0.res').contains('fence-peer')
-    nudge:
-      ko: $node의 /etc/drbd.d/r0.res에 펜싱 정책이 있습니까?
-      en: Does /etc/drbd.d/r0.res on $node have a fencing policy?
+    when: >-
+      size(machines.node1.cluster.online) == 2 && 'r0' in machines.$node.drbd.replicating
+      && !('fence-peer' in machines.$node.drbd.options.r0)
+    nudge: {ko: $node에서 drbdadm dump 출력을 확인합니다., en: Check drbdadm dump on $node.}
     diagnosis:
-      ko: crm-fence-peer.9.sh는 복제가 끊어진 동안 상대 노드의 승격을 막는 제약 조건을 만듭니다.
-      en: While replication is down, crm-fence-peer.9.sh keeps the peer from promotion with a constraint.
+      ko: 정책과 핸들러가 뒤처진 사본의 승격을 막으며, 이 명령은 global_common.conf를 새로 씁니다.
+      en: A policy and its handlers bar a stale copy from promotion; this rewrites global_common.conf.
     command:
       machine: $node
-      type: >-
-        grep -q 'net *{' /etc/drbd.d/r0.res || sed -i '/^resource/a\  net { }' /etc/drbd.d/r0.res;
-        sed -i 's/fencing [^;]*;//; s/net *{/& fencing resource-only;/' /etc/drbd.d/r0.res;
-        sed -i '/^resource/a\  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res; drbdadm adjust r0
+      type: |-
+        cat > /etc/drbd.d/global_common.conf <<EOF
+        common {
+          net { fencing resource-only; }
+          handlers {
+            fence-peer /usr/lib/drbd/crm-fence-peer.9.sh;
+            unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh;
+          }
+        }
+        EOF
+        drbdadm adjust r0
+  - goal: repaired
+    each: [node1, node2]
+    when: >-
+      size(machines.node1.cluster.online) == 2 && 'r0' in machines.$node.drbd.replicating
+      && !('fencing' in machines.$node.drbd.options.r0)
+    nudge: {ko: $node에서 drbdadm dump 출력을 확인합니다., en: Check drbdadm dump on $node.}
+    diagnosis:
+      ko: 핸들러는 fencing 정책이 있어야 호출되며, 이 명령은 global_common.conf를 새로 씁니다.
+      en: DRBD calls its handlers only under a fencing policy; this rewrites global_common.conf.
+    command:
+      machine: $node
+      type: |-
+        cat > /etc/drbd.d/global_common.conf <<EOF
+        common {
+          net { fencing resource-only; }
+          handlers {
+            fence-peer /usr/lib/drbd/crm-fence-peer.9.sh;
+            unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh;
+          }
+        }
+        EOF
+        drbdadm adjust r0
   - goal: repaired
     nudge: {ko: 아직 남아 있는 장애가 있습니까?, en: Is a fault still active?}
     diagnosis:

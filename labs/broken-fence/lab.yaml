@@ -48,8 +48,8 @@ hints:
     when: size(resources('stonith')) == 0
     nudge: {ko: pcs stonith를 봅니다., en: Look at pcs stonith.}
     diagnosis:
-      ko: 펜스 장치가 없으면 node3은 계속 UNCLEAN으로 남습니다. 호스트의 새 암호로 장치를 다시 만듭니다.
-      en: Without a fence device node3 stays UNCLEAN. Create the device again, with the host's new password.
+      ko: 펜스 장치가 없으므로, 호스트의 새 암호로 다시 만듭니다.
+      en: There is no fence device, so create one with the host's new password.
     command:
       machine: node1
       type: >-
@@ -69,6 +69,36 @@ hints:
       ko: 수동으로 확인(confirm)한 노드는 클러스터가 다시 켜지 않습니다. 이제 펜스 장치로 켤 수 있습니다.
       en: The cluster does not restart a node whose fencing was confirmed manually. Fencing it now powers it on.
     command: {machine: node1, type: pcs stonith fence node3.example.com}
+
+  - goal: [device, again]
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: service
+    when: size(machines.node1.cluster.standby) > 0
+    nudge: {ko: pcs status에서 노드의 상태를 확인합니다., en: Check the nodes in pcs status.}
+    diagnosis: {ko: 스탠바이 상태인 노드는 web을 넘겨받지 못합니다., en: A node in standby can't take web over.}
+    command: {machine: node1, type: pcs node unstandby --all}
+  - goal: service
+    nudge: {ko: web의 복구는 무엇을 기다립니까?, en: What does the recovery of web wait for?}
+    diagnosis:
+      ko: 펜싱이 성공해야 복구가 시작되며, 금지나 실패 기록이 있는 노드는 넘겨받지 못합니다.
+      en: Recovery begins only after fencing, and never on a node with a ban or a recorded failure.
+    command: {machine: node1, type: pcs status --full}
+  - goal: [again, reboot]
+    when: parameter('fence_virsh', 'password_script').matches('^/(run|dev/shm)/')
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis: {ko: 암호 스크립트가 메모리에 있어 재부팅하면 사라집니다., en: "The password script is in memory, so a reboot loses it."}
+    command: {machine: node1, type: pcs stonith update resource(fence_virsh) password_script= password=lighthouse}
+  - goal: [again, reboot]
+    nudge: {ko: 어느 노드든 재부팅한 뒤에도 펜싱할 수 있습니까?, en: Can any node still fence after a reboot?}
+    diagnosis:
+      ko: 장치가 세 노드를 모두 맡아야 하고, 장치가 쓰는 파일이 모든 노드에 남아 있어야 합니다.
+      en: The device must cover all three nodes, and any file that it uses must last on each.
+    command: {machine: node1, type: pcs stonith config}
 
 promises:
   - id: again

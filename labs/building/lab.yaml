@@ -144,15 +144,27 @@ hints:
   - goal: networks
     when: machines.host.units.libvirtd.active && !('internal' in networks)
     nudge: &networks {ko: virsh net-list --all을 확인합니다., en: Check virsh net-list --all.}
-    diagnosis: {ko: 네트워크는 XML 파일을 작성하여 virsh net-define으로 정의합니다. virsh define은 가상 머신용입니다., en: virsh net-define creates a network from an XML file. virsh define is for virtual machines.}
+    diagnosis:
+      ko: 네트워크는 virsh define이 아니라 virsh net-define으로 XML 파일에서 만듭니다.
+      en: A network is created from an XML file with virsh net-define, not virsh define.
     command:
       machine: host
-      type: >-
-        echo "<network><name>internal</name><ip address='192.168.90.1' netmask='255.255.255.0'><dhcp><range start='192.168.90.2' end='192.168.90.99'/></dhcp></ip></network>" > internal-network.xml && virsh net-define internal-network.xml
+      type: |-
+        cat > internal-network.xml <<EOF
+        <network>
+          <name>internal</name>
+          <ip address='192.168.90.1' netmask='255.255.255.0'>
+            <dhcp><range start='192.168.90.2' end='192.168.90.99'/></dhcp>
+          </ip>
+        </network>
+        EOF
+        virsh net-define internal-network.xml
   - goal: networks
     when: machines.host.units.libvirtd.active && !(networks.internal.address == '192.168.90.1/24' && networks.internal.isolated)
     nudge: &dump {ko: virsh net-dumpxml internal을 확인합니다., en: Check virsh net-dumpxml internal.}
-    diagnosis: {ko: internal의 주소가 다르거나 forward 요소가 있습니다. 삭제하고 다시 정의합니다., en: 'internal has a different address, or a forward element. Remove it, then define it again.'}
+    diagnosis:
+      ko: internal의 주소가 다르거나 forward 요소가 있으므로, 지우고 다시 정의합니다.
+      en: internal has another address or a forward element, so remove it and define it again.
     command: {machine: host, type: virsh net-destroy internal; virsh net-undefine internal}
   - goal: networks
     when: machines.host.units.libvirtd.active && !(networks.default.active && networks.default.autostart)
@@ -169,7 +181,9 @@ hints:
     each: *nodes
     when: "'$node' in machines && machines.$node.running && machines.$node.diskGib < 10"
     nudge: {ko: $node에서 lsblk를 확인합니다., en: Check lsblk on $node.}
-    diagnosis: {ko: 디스크가 작습니다. 머신을 끄고 이미지를 늘립니다., en: 'The disk is too small. Shut the machine down, and enlarge its image.'}
+    diagnosis:
+      ko: 디스크가 10 GiB보다 작으므로, 머신을 끄고 이미지를 늘립니다.
+      en: The disk is smaller than 10 GiB, so shut down and enlarge its image.
     command:
       machine: host
       type: virsh shutdown $node; sleep 15; qemu-img resize /var/lib/libvirt/images/$node.qcow2 10G; virsh start $node; sleep 15
@@ -178,7 +192,9 @@ hints:
     when: >-
       '$node' in machines && !(machines.$node.cpus >= 2 && machines.$node.memoryMib >= 4096)
     nudge: {ko: virsh dominfo $node 출력을 확인합니다., en: Check virsh dominfo $node.}
-    diagnosis: {ko: CPU나 메모리가 부족합니다. 정의만 삭제하고 같은 이미지를 다시 가져옵니다., en: 'The machine is too small. Remove only the definition, then import the same image again.'}
+    diagnosis:
+      ko: CPU나 메모리가 부족하므로, 정의만 지우고 같은 이미지를 다시 가져옵니다.
+      en: It lacks CPUs or memory, so remove only its definition and import the image again.
     command:
       machine: host
       type: >-
@@ -198,18 +214,22 @@ hints:
     when: >-
       '$node' in machines && machines.$node.booting && !machines.$node.installed
     nudge: {ko: virsh console $node에 무엇이 나옵니까?, en: What does virsh console $node show?}
-    diagnosis: {ko: $node의 디스크에 운영체제가 없습니다. 삭제하고 virt-builder 이미지로 다시 만듭니다., en: 'The disk of $node has no operating system. Remove the machine, then create it from a virt-builder image.'}
+    diagnosis:
+      ko: 디스크에 운영체제가 없으므로, 머신과 디스크를 삭제하고 virt-builder 이미지로 다시 만듭니다.
+      en: Its disk has no operating system, so delete both and start from a virt-builder image.
     command: {machine: host, type: virsh destroy $node; virsh undefine $node --remove-all-storage}
   - goal: machines
     each: *nodes
     when: >-
       'default' in networks && 'internal' in networks && networks.default.active && networks.internal.active && !('$node' in machines)
     nudge: {ko: ls /var/lib/libvirt/images와 virsh list --all을 확인합니다., en: Check ls /var/lib/libvirt/images and virsh list --all.}
-    diagnosis: {ko: $node의 이미지가 없으면 virt-builder로 만든 다음 virt-install로 가져옵니다. --osinfo는 필수입니다., en: 'Build an image for $node with virt-builder unless it has one, then import it with virt-install. --osinfo is required.'}
+    diagnosis:
+      ko: 이미지가 없으면 virt-builder로 만들고, virt-install로 가져옵니다.
+      en: Build an image with virt-builder unless there is one, and import it with virt-install.
     command:
       machine: host
-      type: >-
-        ls /var/lib/libvirt/images/$node.qcow2 || virt-builder --size 10G --format qcow2 --root-password password:centos -o /var/lib/libvirt/images/$node.qcow2 centosstream-9;
+      type: |-
+        ls /var/lib/libvirt/images/$node.qcow2 || virt-builder --size 10G --format qcow2 --root-password password:centos -o /var/lib/libvirt/images/$node.qcow2 centosstream-9
         virt-install --memory 4096 --cpu host-passthrough --vcpus 2 -n $node --disk /var/lib/libvirt/images/$node.qcow2,cache=none,bus=virtio -w network=default,model=virtio -w network=internal,model=virtio --graphics none --autostart --noautoconsole --import --osinfo centos-stream9
   - goal: machines
     each: *nodes
@@ -230,17 +250,24 @@ hints:
     when: >-
       'internal' in networks && '$node' in machines && networks.internal.active && (machines.$node.networks.eth0 != 'default' || machines.$node.networks.eth1 != 'internal')
     nudge: *nics
-    diagnosis: {ko: NIC가 다른 네트워크에 연결되어 있습니다. 정의만 삭제하고 같은 이미지를 다시 가져옵니다., en: 'The NICs are connected to other networks. Remove only the definition, then import the same image again.'}
+    diagnosis:
+      ko: NIC가 다른 네트워크에 연결되어 있으므로, 정의만 지우고 같은 이미지를 다시 가져옵니다.
+      en: A NIC is on another network, so remove only the definition and import the image again.
     command: {machine: host, type: virsh destroy $node; virsh undefine $node --snapshots-metadata}
 
   - goal: addresses
     when: >-
       'node1' in machines && machines.node1.running && (!('192.168.90.110/24' in machines.node1.cidrs.eth1) || 'eth1' in machines.node1.defaultRoutes)
     nudge: &ip {ko: ip -br address와 ip route를 확인합니다., en: Check ip -br address and ip route.}
-    diagnosis: &profile {ko: eth1에는 게이트웨이 없이 고정 주소만 설정한 프로필이 필요합니다. 같은 이름의 기존 프로필은 먼저 삭제합니다., en: eth1 needs a profile with a static address and no gateway. Delete any earlier profile of that name first.}
+    diagnosis: &profile
+      ko: eth1에는 고정 주소가 있고 게이트웨이가 없는 프로필 하나가 필요합니다.
+      en: eth1 needs one profile, with a static address and no gateway.
     command:
       machine: node1
-      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24 ipv4.never-default yes && nmcli con up eth1
+      type: |-
+        nmcli con delete eth1
+        nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24 ipv4.never-default yes &&
+        nmcli con up eth1
   - goal: addresses
     when: >-
       'node2' in machines && machines.node2.running && (!('192.168.90.120/24' in machines.node2.cidrs.eth1) || 'eth1' in machines.node2.defaultRoutes)
@@ -248,7 +275,10 @@ hints:
     diagnosis: *profile
     command:
       machine: node2
-      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24 ipv4.never-default yes && nmcli con up eth1
+      type: |-
+        nmcli con delete eth1
+        nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24 ipv4.never-default yes &&
+        nmcli con up eth1
   - goal: addresses
     when: >-
       'node3' in machines && machines.node3.running && (!('192.168.90.130/24' in machines.node3.cidrs.eth1) || 'eth1' in machines.node3.defaultRoutes)
@@ -256,7 +286,10 @@ hints:
     diagnosis: *profile
     command:
       machine: node3
-      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.130/24 ipv4.never-default yes && nmcli con up eth1
+      type: |-
+        nmcli con delete eth1
+        nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.130/24 ipv4.never-default yes &&
+        nmcli con up eth1
   - goal: addresses
     when: >-
       'node4' in machines && machines.node4.running && (!('192.168.90.140/24' in machines.node4.cidrs.eth1) || 'eth1' in machines.node4.defaultRoutes)
@@ -264,7 +297,10 @@ hints:
     diagnosis: *profile
     command:
       machine: node4
-      type: nmcli con delete eth1; nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.140/24 ipv4.never-default yes && nmcli con up eth1
+      type: |-
+        nmcli con delete eth1
+        nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.140/24 ipv4.never-default yes &&
+        nmcli con up eth1
 
   - goal: names
     each: *nodes
@@ -278,7 +314,9 @@ hints:
     when: >-
       '$node' in machines && machines.$node.running && !['1', '2', '3', '4'].all(i, ['', '.example.com'].all(domain, resolves('$node', 'node' + i + domain, '192.168.90.1' + i + '0')))
     nudge: {ko: $node에서 getent hosts로 네 이름을 조회해 봅니다., en: Look up the four names with getent hosts on $node.}
-    diagnosis: {ko: /etc/hosts는 노드마다 따로 있습니다. 잘못된 줄이 남지 않도록 파일을 새로 씁니다., en: 'Each node has its own /etc/hosts. Rewrite the file, so that no wrong line remains.'}
+    diagnosis:
+      ko: 노드마다 /etc/hosts가 따로 있으며, 이 명령은 그 파일을 새로 씁니다.
+      en: Each node has its own /etc/hosts, which this command rewrites.
     command:
       machine: $node
       type: |-
@@ -302,14 +340,18 @@ hints:
     when: >-
       '$node' in machines && machines.$node.running && !synchronized('$node')
     nudge: *sources
-    diagnosis: {ko: chronyd가 실행 중이고 eth0으로 시간 서버에 연결할 수 있어야 합니다. 동기화에는 몇 초가 걸립니다., en: chronyd must be running and reach a time server through eth0. Synchronizing takes a few seconds.}
+    diagnosis:
+      ko: chronyd가 실행 중이고 eth0으로 시간 서버에 닿아야 몇 초 뒤에 동기화됩니다.
+      en: Synchronizing takes a few seconds once chronyd runs and reaches a time server through eth0.
     command: {machine: $node, type: timedatectl set-ntp true; systemctl restart chronyd; sleep 10}
 
   - goal: vip
     when: >-
       'internal' in networks && networks.internal.active && mayLease('internal', '192.168.90.250')
     nudge: *dump
-    diagnosis: {ko: DHCP가 가상 IP를 다른 머신에 할당할 수 있습니다. 노드는 고정 주소를 쓰므로 DHCP 범위를 삭제해도 됩니다., en: 'DHCP could lease the virtual IP to a machine. The nodes have static addresses, so you can delete the range.'}
+    diagnosis:
+      ko: DHCP가 가상 IP를 임대할 수 있으므로, 노드에 필요 없는 DHCP 범위를 지웁니다.
+      en: DHCP could lease the virtual IP, so delete its range, which the nodes don't need.
     command:
       machine: host
       type: virsh net-update internal delete ip-dhcp-range "$(virsh net-dumpxml internal --xpath //range)" --live --config
@@ -320,8 +362,65 @@ hints:
     diagnosis: {ko: internal과 같은 방법으로 192.168.100.0/24 대역에 만듭니다., en: 'Create it like internal, in 192.168.100.0/24.'}
     command:
       machine: host
-      type: >-
-        echo "<network><name>storage</name><ip address='192.168.100.1' netmask='255.255.255.0'></ip></network>" > storage-network.xml && virsh net-define storage-network.xml; virsh net-start storage; virsh net-autostart storage
+      type: |-
+        cat > storage-network.xml <<EOF
+        <network>
+          <name>storage</name>
+          <ip address='192.168.100.1' netmask='255.255.255.0'></ip>
+        </network>
+        EOF
+        virsh net-define storage-network.xml
+        virsh net-start storage
+        virsh net-autostart storage
+
+  - goal: [host-reboots, guests-reboot]
+    each: [node1, node2, node3, node4]
+    when: >-
+      '$node' in machines && machines.$node.running && 'eth1' in machines.$node.cidrs && size(machines.$node.cidrs.eth1) == 1
+      && ['/etc/NetworkManager/system-connections', '/etc/sysconfig/network-scripts'].all(folder, !files('$node', folder).contains(machines.$node.addresses.eth1[0]))
+    nudge: {ko: $node에서 nmcli con 출력을 확인합니다., en: Check nmcli con on $node.}
+    diagnosis:
+      ko: eth1의 주소가 어느 연결 프로필에도 없어 재부팅하면 사라질 수 있습니다.
+      en: No connection profile has the address of eth1, so a reboot can lose it.
+    command:
+      machine: $node
+      type: nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses fact(machines.$node.cidrs.eth1[0]) ipv4.never-default yes
+  - goal: [host-reboots, guests-reboot]
+    each: [node1, node2, node3, node4]
+    when: >-
+      '$node' in machines
+      && file('$node', '/etc/NetworkManager/system-connections/eth1.nmconnection').contains('autoconnect=false')
+    nudge: {ko: $node에서 nmcli con show eth1 출력을 확인합니다., en: Check nmcli con show eth1 on $node.}
+    diagnosis:
+      ko: autoconnect가 꺼져 있어 부팅할 때 이 프로필이 활성화되지 않습니다.
+      en: With autoconnect off, this profile isn't activated at boot.
+    command: {machine: $node, type: nmcli con mod eth1 connection.autoconnect yes}
+  - goal: [host-reboots, guests-reboot]
+    each: [node1, node2, node3, node4]
+    when: >-
+      '$node' in machines && machines.$node.hostname == '$node.example.com'
+      && !file('$node', '/etc/hostname').contains('$node.example.com')
+    nudge: {ko: $node의 /etc/hostname을 읽어 봅니다., en: Read /etc/hostname on $node.}
+    diagnosis: {ko: 재부팅한 뒤에는 정적 호스트 이름만 남습니다., en: Only the static host name survives a reboot.}
+    command: {machine: $node, type: hostnamectl set-hostname $node.example.com}
+  - goal: [host-reboots, guests-reboot]
+    each: [node1, node2, node3, node4]
+    when: "'$node' in machines && machines.$node.units.chronyd.active && !machines.$node.units.chronyd.enabled"
+    nudge: {ko: $node에서 systemctl is-enabled chronyd 출력을 확인합니다., en: Check systemctl is-enabled chronyd on $node.}
+    diagnosis: {ko: chronyd가 지금은 실행 중이지만 부팅할 때는 시작되지 않습니다., en: "chronyd runs now, but doesn't start at boot."}
+    command: {machine: $node, type: systemctl enable chronyd}
+  - goal: host-reboots
+    nudge: {ko: 호스트가 부팅하면 무엇이 스스로 시작됩니까?, en: What starts by itself when the host boots?}
+    diagnosis:
+      ko: libvirtd와 두 네트워크, 네 머신이 모두 자동으로 시작되어야 합니다.
+      en: libvirtd, both networks and all four machines must start automatically.
+    command: {machine: host, type: virsh net-list --all; virsh list --all --autostart}
+  - goal: guests-reboot
+    nudge: {ko: 재부팅하면 사라지는 설정은 무엇입니까?, en: Which settings does a reboot lose?}
+    diagnosis:
+      ko: 주소는 연결 프로필에, 이름은 /etc/hostname과 /etc/hosts에 있어야 남습니다.
+      en: An address lasts only in a connection profile, and names only in /etc/hostname and /etc/hosts.
+    command: {machine: node1, type: nmcli con; cat /etc/hostname /etc/hosts}
 
 promises:
   - id: host-reboots

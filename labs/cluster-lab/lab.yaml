@@ -130,33 +130,59 @@ hints:
   - goal: network
     when: "!('192.168.90.110/24' in machines.node1.cidrs.eth1) && file('node1', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node1에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node1.}
-    diagnosis: &modify {ko: nmcli con add를 다시 실행하면 같은 이름의 연결이 하나 더 생깁니다. 기존 연결은 nmcli con mod로 수정합니다., en: Running nmcli con add again would create a second connection of the same name. Change the existing one with nmcli con mod.}
-    command: {machine: node1, type: nmcli con mod eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
+    diagnosis: &modify
+      ko: nmcli con add는 같은 이름의 프로필을 또 만들므로, 기존 프로필을 고칩니다.
+      en: nmcli con add would make a second profile of that name, so change the existing one.
+    command:
+      machine: node1
+      type: |-
+        nmcli con mod eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 &&
+        nmcli con up eth1
   - goal: network
     when: "!('192.168.90.110/24' in machines.node1.cidrs.eth1)"
     nudge: {ko: node1에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node1 with ip -br addr.}
     diagnosis: {ko: node1의 eth1에 192.168.90.110/24 주소를 설정해야 합니다., en: eth1 of node1 needs the address 192.168.90.110/24.}
-    command: {machine: node1, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
+    command:
+      machine: node1
+      type: |-
+        nmcli con add con-name eth1 ipv4.addresses 192.168.90.110/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 &&
+        nmcli con up eth1
   - goal: network
     when: "!('192.168.90.120/24' in machines.node2.cidrs.eth1) && file('node2', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node2에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node2.}
     diagnosis: *modify
-    command: {machine: node2, type: nmcli con mod eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
+    command:
+      machine: node2
+      type: |-
+        nmcli con mod eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 &&
+        nmcli con up eth1
   - goal: network
     when: "!('192.168.90.120/24' in machines.node2.cidrs.eth1)"
     nudge: {ko: node2에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node2 with ip -br addr.}
     diagnosis: {ko: node2의 eth1에 192.168.90.120/24 주소를 설정해야 합니다., en: eth1 of node2 needs the address 192.168.90.120/24.}
-    command: {machine: node2, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
+    command:
+      machine: node2
+      type: |-
+        nmcli con add con-name eth1 ipv4.addresses 192.168.90.120/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 &&
+        nmcli con up eth1
   - goal: network
     when: "!('192.168.90.130/24' in machines.node3.cidrs.eth1) && file('node3', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node3에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node3.}
     diagnosis: *modify
-    command: {machine: node3, type: nmcli con mod eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
+    command:
+      machine: node3
+      type: |-
+        nmcli con mod eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 &&
+        nmcli con up eth1
   - goal: network
     when: "!('192.168.90.130/24' in machines.node3.cidrs.eth1)"
     nudge: {ko: node3에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node3 with ip -br addr.}
     diagnosis: {ko: node3의 eth1에 192.168.90.130/24 주소를 설정해야 합니다., en: eth1 of node3 needs the address 192.168.90.130/24.}
-    command: {machine: node3, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
+    command:
+      machine: node3
+      type: |-
+        nmcli con add con-name eth1 ipv4.addresses 192.168.90.130/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 &&
+        nmcli con up eth1
 
   - goal: names
     each: *nodes
@@ -168,7 +194,9 @@ hints:
     each: *nodes
     when: "!['1', '2', '3'].all(i, resolves('$node', 'node' + i + '.example.com', '192.168.90.1' + i + '0'))"
     nudge: {ko: $node에서 getent hosts로 세 이름을 조회해 봅니다., en: Look up the three names with getent hosts on $node.}
-    diagnosis: {ko: DNS 서버가 없으므로 모든 노드의 /etc/hosts에 이름이 있어야 합니다. 잘못된 줄이 남지 않도록 파일을 새로 씁니다., en: 'There is no DNS server, so the names must be in /etc/hosts on every node. Rewrite the file, so that no wrong line remains.'}
+    diagnosis:
+      ko: DNS가 없으므로 노드마다 /etc/hosts에 이름이 있어야 하며, 이 명령은 그 파일을 새로 씁니다.
+      en: Without DNS, each node needs the names in /etc/hosts, which this command rewrites.
     command:
       machine: $node
       type: |-
@@ -187,7 +215,7 @@ hints:
     command: {machine: node1, type: ssh-keygen -t rsa -N "" -f ~/.ssh/id_rsa}
   - goal: keys
     when: "!('sshpass' in machines.node1.packages)"
-    nudge: &copy {ko: 키는 만들었습니다. 이제 공개 키를 각 노드에 등록해야 합니다., en: You have a key. Each node still has to authorize it.}
+    nudge: &copy {ko: node1에서 각 노드에 ssh로 로그인해 봅니다., en: "From node1, try to log in to each node with ssh."}
     diagnosis: {ko: sshpass는 ssh가 묻는 암호를 대신 입력해 줍니다., en: sshpass answers the password prompt of ssh for you.}
     command: {machine: node1, type: dnf -y install sshpass}
   - goal: keys
@@ -207,7 +235,9 @@ hints:
     each: *nodes
     when: "!('pcs' in machines.$node.packages)"
     nudge: {ko: $node에서 id hacluster를 실행해 봅니다., en: Run id hacluster on $node.}
-    diagnosis: {ko: hacluster 계정은 패키지를 설치할 때 만들어집니다. 패키지가 있는 highavailability 저장소는 기본적으로 꺼져 있습니다., en: 'The packages create the account hacluster. They are in the highavailability repository, which is disabled by default.'}
+    diagnosis:
+      ko: hacluster 계정을 만드는 패키지는 기본적으로 꺼져 있는 highavailability 저장소에 있습니다.
+      en: The packages, which create hacluster, are in the highavailability repository, which is off by default.
     command: {machine: $node, type: dnf --enablerepo=highavailability -y install pacemaker pcs}
   - goal: password
     each: *nodes
@@ -219,7 +249,9 @@ hints:
   - goal: cluster
     when: machines.node1.cluster.configured
     nudge: {ko: 각 노드의 pcs cluster config에 어떤 이름과 노드가 나옵니까?, en: Which name and nodes does pcs cluster config show on each node?}
-    diagnosis: {ko: 현재 설정은 이 세 노드로 된 클러스터가 아닙니다. 삭제하고 다시 만듭니다., en: 'The present configuration is not one cluster of these three nodes. Destroy it, then create it again.'}
+    diagnosis:
+      ko: 클러스터는 정확히 이 세 노드로 이루어져야 하므로, 지금 구성을 삭제하고 다시 만듭니다.
+      en: The cluster must have exactly these three nodes, so destroy this one and set it up again.
     command: &destroy {machine: node1, type: pcs cluster destroy --all}
   - goal: cluster
     each: [node2, node3]
@@ -230,10 +262,12 @@ hints:
   - goal: cluster
     when: "['node1', 'node2', 'node3'].all(n, machines[n].units.pcsd.active)"
     nudge: {ko: pcs는 먼저 각 노드에 인증해야 합니다., en: pcs has to authenticate to the nodes first.}
-    diagnosis: {ko: 인증한 다음 pcs cluster setup으로 corosync.conf를 만들어 배포합니다. addr=에는 internal 주소를 지정합니다., en: 'After authenticating, pcs cluster setup writes corosync.conf and distributes it. addr= selects the internal addresses.'}
+    diagnosis:
+      ko: 인증한 뒤 pcs cluster setup을 실행하며, addr=로 내부 주소를 고릅니다.
+      en: Authenticate, and then run pcs cluster setup, where addr= selects the internal addresses.
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs host auth -u hacluster -p centos node1.example.com addr=192.168.90.110 node2.example.com addr=192.168.90.120 node3.example.com addr=192.168.90.130 &&
         pcs cluster setup cluster-lab node1.example.com addr=192.168.90.110 node2.example.com addr=192.168.90.120 node3.example.com addr=192.168.90.130 --enable --start --wait=90
 
@@ -248,7 +282,9 @@ hints:
       file('$node', '/etc/corosync/corosync.conf').matches(r'ring0_addr: *\d')
       && !machines.$node.addresses.eth1.exists(address, file('$node', '/etc/corosync/corosync.conf').contains(address))
     nudge: {ko: $node의 eth1 주소를 corosync.conf의 ring0_addr와 비교합니다., en: Compare the address of eth1 on $node with ring0_addr in corosync.conf.}
-    diagnosis: {ko: corosync.conf에 $node의 eth1 주소가 없습니다. 클러스터를 삭제하고 다시 만듭니다., en: 'corosync.conf does not have the address of eth1 on $node. Destroy the cluster, then create it again.'}
+    diagnosis:
+      ko: corosync.conf에 $node의 eth1 주소가 없으므로, 클러스터를 삭제하고 다시 만듭니다.
+      en: corosync.conf lacks the address of eth1 on $node, so destroy the cluster and set it up again.
     command: *destroy
   - goal: online
     when: machines.node1.cluster.configured && ['node1', 'node2', 'node3'].exists(n, !machines[n].units.pacemaker.active)
@@ -259,7 +295,9 @@ hints:
   - goal: link
     when: machines.node1.cluster.running
     nudge: {ko: corosync-cfgtool -s에 어떤 주소가 나옵니까?, en: Which addresses does corosync-cfgtool -s show?}
-    diagnosis: {ko: 링크 주소는 클러스터를 만들 때 addr=로 정합니다. 클러스터를 삭제하고 다시 만듭니다., en: 'addr= sets the link addresses when the cluster is created. Destroy the cluster, then create it again.'}
+    diagnosis:
+      ko: 링크 주소는 클러스터를 만들 때 addr=로 정하므로, 삭제하고 다시 만듭니다.
+      en: addr= sets the link addresses at setup, so destroy the cluster and set it up again.
     command: *destroy
 
   - goal: boot
@@ -267,7 +305,13 @@ hints:
     when: "'pcs' in machines.$node.packages && !(machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled && allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224))"
     nudge: {ko: $node에서 systemctl is-enabled firewalld와 firewall-cmd --permanent --list-services를 확인합니다., en: 'On $node, check systemctl is-enabled firewalld and firewall-cmd --permanent --list-services.'}
     diagnosis: {ko: firewalld가 부팅할 때 시작되어야 합니다. 영구 규칙으로 저장하지 않은 규칙은 재부팅하면 사라집니다., en: 'firewalld must start at boot, and a rule that is not permanent is lost at the next reboot.'}
-    command: {machine: $node, type: dnf -y install firewalld && systemctl enable --now firewalld && firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload}
+    command:
+      machine: $node
+      type: |-
+        dnf -y install firewalld &&
+        systemctl enable --now firewalld &&
+        firewall-cmd --permanent --add-service=high-availability &&
+        firewall-cmd --reload
   - goal: boot
     each: *nodes
     when: machines.$node.units.pcsd.active && !machines.$node.units.pcsd.enabled
@@ -279,6 +323,66 @@ hints:
     nudge: {ko: pcs status의 Daemon Status를 확인합니다., en: Check the Daemon Status in pcs status.}
     diagnosis: {ko: pcs cluster enable --all은 모든 노드에서 corosync와 pacemaker의 자동 시작을 설정합니다., en: pcs cluster enable --all enables corosync and pacemaker on every node.}
     command: {machine: node1, type: pcs cluster enable --all}
+
+  - goal: cold-restart
+    each: [node1, node2, node3]
+    when: >-
+      '$node' in machines && machines.$node.running && 'eth1' in machines.$node.cidrs && size(machines.$node.cidrs.eth1) == 1
+      && ['/etc/NetworkManager/system-connections', '/etc/sysconfig/network-scripts'].all(folder, !files('$node', folder).contains(machines.$node.addresses.eth1[0]))
+    nudge: {ko: $node에서 nmcli con 출력을 확인합니다., en: Check nmcli con on $node.}
+    diagnosis:
+      ko: eth1의 주소가 어느 연결 프로필에도 없어 재부팅하면 사라질 수 있습니다.
+      en: No connection profile has the address of eth1, so a reboot can lose it.
+    command:
+      machine: $node
+      type: nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses fact(machines.$node.cidrs.eth1[0]) ipv4.never-default yes
+  - goal: cold-restart
+    each: [node1, node2, node3]
+    when: >-
+      '$node' in machines
+      && file('$node', '/etc/NetworkManager/system-connections/eth1.nmconnection').contains('autoconnect=false')
+    nudge: {ko: $node에서 nmcli con show eth1 출력을 확인합니다., en: Check nmcli con show eth1 on $node.}
+    diagnosis:
+      ko: autoconnect가 꺼져 있어 부팅할 때 이 프로필이 활성화되지 않습니다.
+      en: With autoconnect off, this profile isn't activated at boot.
+    command: {machine: $node, type: nmcli con mod eth1 connection.autoconnect yes}
+  - goal: cold-restart
+    each: [node1, node2, node3]
+    when: >-
+      '$node' in machines && machines.$node.hostname == '$node.example.com'
+      && !file('$node', '/etc/hostname').contains('$node.example.com')
+    nudge: {ko: $node의 /etc/hostname을 읽어 봅니다., en: Read /etc/hostname on $node.}
+    diagnosis: {ko: 재부팅한 뒤에는 정적 호스트 이름만 남습니다., en: Only the static host name survives a reboot.}
+    command: {machine: $node, type: hostnamectl set-hostname $node.example.com}
+  - goal: [node2-power, cold-restart, weaknesses]
+    each: [node1, node2, node3]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [node2-power, weaknesses]
+    when: same(option('no-quorum-policy'), 'ignore')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: no-quorum-policy가 ignore이면 쿼럼을 잃은 쪽도 리소스를 실행합니다.
+      en: With no-quorum-policy=ignore, a side without quorum runs resources too.
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
+  - goal: node2-power
+    nudge: {ko: 노드 하나가 빠지면 몇 표가 남습니까?, en: How many votes are left without one node?}
+    diagnosis:
+      ko: 남은 노드들이 서로 통신하고, Expected votes의 과반을 가져야 합니다.
+      en: The remaining nodes must reach each other, and hold more than half of the expected votes.
+    command: {machine: node1, type: pcs quorum status}
+  - goal: cold-restart
+    nudge: {ko: 재부팅하면 사라지는 설정은 무엇입니까?, en: Which settings does a reboot lose?}
+    diagnosis:
+      ko: 주소와 호스트 이름, 방화벽 규칙이 영구적이고, 서비스가 enable되어 있어야 합니다.
+      en: Addresses, host names and firewall rules must be permanent, and the services enabled.
+    command: {machine: node1, type: nmcli con; firewall-cmd --permanent --list-all}
 
 promises:
   - id: node2-power

@@ -76,14 +76,23 @@ hints:
   - goal: corosync
     nudge: {ko: 두 노드에서 corosync.conf의 logging 섹션을 읽어 봅니다., en: Read the logging section of corosync.conf on both nodes.}
     diagnosis:
-      ko: to_syslog, to_logfile, logfile이 모두 필요합니다. 파일을 다른 노드에 복사하고 Corosync가 다시 읽게 합니다.
-      en: It needs to_syslog, to_logfile and logfile. Then copy the file to the other node, and have Corosync reload it.
+      ko: to_syslog와 to_logfile, logfile을 설정하고, 파일을 배포한 뒤 다시 읽게 합니다.
+      en: Set to_syslog, to_logfile and logfile, then distribute the file and reload it.
     command:
       machine: node1
-      type: >-
-        sed -i '/^logging/,/^}/d' /etc/corosync/corosync.conf;
-        printf 'logging {\n    to_syslog: yes\n    to_logfile: yes\n    logfile: /var/log/cluster/membership.log\n    timestamp: on\n}\n' >> /etc/corosync/corosync.conf;
-        pcs cluster sync; pcs cluster start --all --wait; pcs cluster reload corosync
+      type: |-
+        sed -i '/^logging/,/^}/d' /etc/corosync/corosync.conf
+        cat >> /etc/corosync/corosync.conf <<EOF
+        logging {
+            to_syslog: yes
+            to_logfile: yes
+            logfile: /var/log/cluster/membership.log
+            timestamp: on
+        }
+        EOF
+        pcs cluster sync
+        pcs cluster start --all --wait
+        pcs cluster reload corosync
   - goal: pacemaker
     each: *nodes
     when: >-
@@ -91,17 +100,23 @@ hints:
       || file('$node', '/etc/sysconfig/pacemaker').matches('\nPCMK_log(facility=none|priority)')
     nudge: {ko: $node에서 /etc/sysconfig/pacemaker의 끝부분을 읽어 봅니다., en: Read the end of /etc/sysconfig/pacemaker on $node.}
     diagnosis: &restart
-      ko: PCMK_logfile은 파일을 정하고 PCMK_logfacility=none은 저널 기록을 끕니다. Pacemaker는 시작할 때만 이 설정을 읽습니다.
-      en: PCMK_logfile names the file, and PCMK_logfacility=none silences the journal. Pacemaker reads them only when it starts.
+      ko: Pacemaker는 시작할 때만 PCMK_logfile을 읽으며, PCMK_logfacility=none은 저널 기록을 끕니다.
+      en: Pacemaker reads PCMK_logfile only when it starts, and PCMK_logfacility=none silences the journal.
     command:
       machine: $node
-      type: >-
-        sed -i '/^PCMK_log/d' /etc/sysconfig/pacemaker; echo PCMK_logfile=/var/log/pacemaker/$node.log >> /etc/sysconfig/pacemaker;
-        pcs cluster stop; pcs cluster start --wait
+      type: |-
+        sed -i '/^PCMK_log/d' /etc/sysconfig/pacemaker
+        echo PCMK_logfile=/var/log/pacemaker/$node.log >> /etc/sysconfig/pacemaker
+        pcs cluster stop
+        pcs cluster start --wait
   - goal: pacemaker
     nudge: {ko: 설정을 바꾼 뒤 Pacemaker를 다시 시작했습니까?, en: Has Pacemaker been restarted since the change?}
     diagnosis: *restart
-    command: {machine: node1, type: 'pcs cluster start --all --wait; for n in node1 node2; do pcs cluster stop $n; pcs cluster start $n --wait; sleep 15; done'}
+    command:
+      machine: node1
+      type: |-
+        pcs cluster start --all --wait
+        for n in node1 node2; do pcs cluster stop $n; pcs cluster start $n --wait; sleep 15; done
   - goal: cause
     when: "!file('node1', '/var/log/cluster/membership.log').contains('Token has not been received')"
     nudge: {ko: 로그를 설정한 뒤에 백업을 실행했습니까?, en: Has the backup run since you set up the log?}
@@ -111,6 +126,39 @@ hints:
     nudge: {ko: host에서 nightly-backup을 실행한 뒤 node1의 membership.log를 읽습니다., en: 'Run nightly-backup on host, then read membership.log on node1.'}
     diagnosis: {ko: 백업이 머신을 일시 정지하므로 토큰이 돌아오지 않고 node2가 펜싱됩니다., en: "The backup pauses the machine, so the token doesn't return, and node2 is fenced."}
     command: {machine: host, type: nightly-backup; sleep 40; lab answer cause 2250}
+
+  - goal: safe
+    nudge: {ko: 두 노드의 클러스터를 동시에 중지한 적이 있습니까?, en: Has the cluster been stopped on both nodes at once?}
+    diagnosis:
+      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
+      en: Once this goal is broken, only going back to before that moment restores it.
+    command: {machine: node1, type: pcs status}
+  - goal: [node1, node2]
+    each: [node1, node2]
+    when: >-
+      !file('$node', '/etc/sysconfig/pacemaker').contains('/var/log/pacemaker/$node.log')
+      || file('$node', '/etc/sysconfig/pacemaker').contains('\nPCMK_logfacility=none')
+    nudge: {ko: $node에서 /etc/sysconfig/pacemaker의 끝부분을 읽어 봅니다., en: Read the end of /etc/sysconfig/pacemaker on $node.}
+    diagnosis:
+      ko: 다음에 시작할 때는 이 파일의 설정이 적용되므로, 파일에 로그 경로를 적고 저널을 켜 둡니다.
+      en: The next start uses this file, so it must name the log and leave the journal on.
+    command:
+      machine: $node
+      type: |-
+        sed -i '/^PCMK_log/d' /etc/sysconfig/pacemaker
+        echo PCMK_logfile=/var/log/pacemaker/$node.log >> /etc/sysconfig/pacemaker
+  - goal: [node1, node2]
+    each: [node1, node2]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: [node1, node2]
+    nudge: {ko: 재부팅한 노드는 로그 설정을 어디에서 읽습니까?, en: Where does a rebooted node read its log settings?}
+    diagnosis:
+      ko: 노드마다 자기 corosync.conf와 /etc/sysconfig/pacemaker에 설정이 있어야 합니다.
+      en: Each node needs them in its own corosync.conf and /etc/sysconfig/pacemaker.
+    command: {machine: node1, type: grep -A6 ^logging /etc/corosync/corosync.conf; grep ^PCMK /etc/sysconfig/pacemaker}
 
 exam:
   - id: node1

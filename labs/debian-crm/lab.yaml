@@ -176,6 +176,20 @@ hints:
     diagnosis: {ko: 클러스터는 직접 중지한 서비스를 다음 모니터에서야 알아챕니다. 지금 다시 확인하게 합니다., en: 'The cluster notices a service that was stopped by hand only at its next monitor. Have it look again now.'}
     command: {machine: node1, type: crm resource refresh}
 
+  - goal: [failover, weaknesses]
+    when: same(option('no-quorum-policy'), 'ignore')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: no-quorum-policy가 ignore이면 쿼럼을 잃은 쪽도 리소스를 실행합니다.
+      en: With no-quorum-policy=ignore, a side without quorum runs resources too.
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
+  - goal: failover
+    nudge: {ko: 두 노드 가운데 하나만 남아도 쿼럼이 유지됩니까?, en: Does one node of two keep quorum alone?}
+    diagnosis:
+      ko: "two_node: 1이 있어야 하고, 펜스 장치는 클러스터 네트워크가 아닌 경로로 닿아야 합니다."
+      en: "It needs two_node: 1, and a fence device that it reaches without the cluster's network."
+    command: {machine: node1, type: corosync-quorumtool; crm configure show}
+
 promises:
   - id: failover
     served: 192.168.90.200

@@ -79,7 +79,7 @@ hints:
     diagnosis: &setup-why {ko: 사이트마다 별도의 클러스터가 필요합니다., en: Each site needs its own cluster.}
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com &&
         pcs cluster setup PRsite node1.example.com node2.example.com --enable --start --wait=90
   - goal: clusters
@@ -88,7 +88,7 @@ hints:
     diagnosis: *setup-why
     command:
       machine: node3
-      type: >-
+      type: |-
         pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com &&
         pcs cluster setup DRsite node3.example.com node4.example.com --enable --start --wait=90
   - goal: clusters
@@ -101,12 +101,21 @@ hints:
     each: [node1, node2]
     when: machines.$node.site.role != ''
     nudge: &config {ko: pcs dr config를 확인합니다., en: Check pcs dr config.}
-    diagnosis: {ko: 역할은 수정할 수 없습니다. 설정을 삭제하고 다시 만듭니다., en: 'Roles can''t be edited. Remove the configuration, then create it again.'}
+    diagnosis:
+      ko: 역할은 수정할 수 없으므로, 설정을 지우고 다시 만듭니다.
+      en: Roles can't be edited, so remove the configuration and create it again.
     command: {machine: $node, type: pcs host auth -u hacluster -p centos node3.example.com node4.example.com && pcs dr destroy}
   - goal: roles
     nudge: *config
     diagnosis: {ko: 주 사이트에서 복구 사이트의 노드 하나를 지정합니다., en: 'On the primary site, name one node of the recovery site.'}
     command: {machine: node1, type: pcs host auth -u hacluster -p centos node3.example.com node4.example.com && pcs dr set-recovery-site node3.example.com}
+
+  - goal: site-lost
+    nudge: {ko: 복구 사이트는 주 사이트 없이도 쿼럼을 유지합니까?, en: Does the recovery site keep quorum without the primary one?}
+    diagnosis:
+      ko: node3과 node4는 자기들의 표만으로 쿼럼을 갖는 별도의 클러스터여야 합니다.
+      en: node3 and node4 must be a cluster of their own, which needs no vote from elsewhere.
+    command: {machine: node3, type: pcs quorum status}
 
 exam:
   - id: site-lost

@@ -153,9 +153,12 @@ hints:
     diagnosis: {ko: 복제를 다시 끊고 Primary에서 무엇이든 씁니다., en: 'Break the replication again, and write something on the Primary.'}
     command:
       machine: runs(fs)
-      type: >-
-        for n in node1 node2; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'firewall-cmd --remove-port=7788/tcp'; done;
-        drbdadm disconnect r0; drbdadm connect r0; date > /var/www/html/updated; sync
+      type: |-
+        for n in node1 node2; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'firewall-cmd --remove-port=7788/tcp'; done
+        drbdadm disconnect r0
+        drbdadm connect r0
+        date > /var/www/html/updated
+        sync
   - goal: split
     when: "['node1', 'node2'].exists_one(n, 'r0' in machines[n].drbd.ahead)"
     nudge: {ko: 지금까지는 한쪽만 썼습니다., en: 'So far, only one side has written.'}
@@ -179,8 +182,8 @@ hints:
       && 'fencing' in machines.$node.drbd.options.r0 && machines.$node.drbd.options.r0.fencing.startsWith('resource-')
     nudge: {ko: $node에서 drbdadm status로 디스크의 상태를 확인합니다., en: Check the disk's state in drbdadm status on $node.}
     diagnosis:
-      ko: 펜싱 정책이 있으면 상대와 연결되지 않은 채 시작한 사본은 최신으로 보지 않습니다. 복구가 끝날 때까지 $node에서 정책을 뺍니다.
-      en: With a fencing policy, a copy that starts without its peer doesn't count as up to date. Take the policy out on $node until you have recovered.
+      ko: fencing 정책이 있으면 혼자 시작한 사본은 최신으로 취급되지 않으므로, 복구할 때까지 정책을 뺍니다.
+      en: Under a fencing policy a copy that starts alone isn't up to date, so remove it until you have recovered.
     command:
       machine: $node
       type: sed -i -E 's/fencing +resource-[a-z-]+ *;//' /etc/drbd.d/*; pcs node standby --wait; pcs node unstandby --wait
@@ -188,8 +191,8 @@ hints:
     when: reached('split') && 'r0' in machines[runs('fs')].drbd.ahead && file(runs('fs'), '/var/www/html/orders/1002') == ''
     nudge: {ko: '지금 사이트를 제공하는 사본에는 어느 주문이 있습니까?', en: Which orders are on the copy that serves the site now?}
     diagnosis:
-      ko: 이 사본에는 주문 두 건이 없으므로 이쪽을 버립니다. 여기에만 있는 주문을 미러 밖에 저장하고 사이트를 다른 노드로 옮깁니다.
-      en: This copy lacks two orders, so it is the victim. Save what only it has outside the mirror, and move the site to the other node.
+      ko: 이 사본에는 주문 두 건이 없으므로, 여기에만 있는 주문을 저장하고 사이트를 옮깁니다.
+      en: This copy lacks two orders, so save what only it has and move the site.
     command: {machine: runs(fs), type: cp /var/www/html/orders/1004 /root/; pcs node standby --wait; pcs node unstandby --wait}
   - goal: recover
     when: reached('split') && !('r0' in machines.node1.drbd.replicating) && file(runs('fs'), '/var/www/html/orders/1002') != ''
@@ -197,9 +200,11 @@ hints:
     diagnosis: {ko: Secondary가 자신의 변경을 버리겠다고 해야 두 노드가 다시 연결됩니다., en: The nodes connect again only if the Secondary agrees to discard its changes.}
     command:
       machine: spare(fs)
-      type: >-
-        drbdadm disconnect r0; drbdadm connect --discard-my-data r0;
-        sshpass -p centos ssh -o StrictHostKeyChecking=no fact(runs('fs')) 'drbdadm disconnect r0; drbdadm connect r0'; sleep 5
+      type: |-
+        drbdadm disconnect r0
+        drbdadm connect --discard-my-data r0
+        sshpass -p centos ssh -o StrictHostKeyChecking=no fact(runs('fs')) 'drbdadm disconnect r0; drbdadm connect r0'
+        sleep 5
   - goal: recover
     when: reached('split') && file(runs('fs'), '/var/www/html/orders/1002') != '' && !file(runs('fs'), '/var/www/html/orders/1004').contains('1 lamp for Park')
     nudge: {ko: 사이트의 주문 1004를 처음 받은 주문과 비교합니다., en: Compare the site's order 1004 with the one that was taken.}
@@ -219,15 +224,25 @@ hints:
       && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-' + name + '(\\.9)?\\.sh( |$)'))
       && ['fencing +resource-', 'crm-fence-peer', 'crm-unfence-peer'].all(setting, ['r0.res', 'global_common.conf'].exists(name,
       file('$node', '/etc/drbd.d/' + name).matches(r'(?m)^[^#\n]*' + setting))))
-    nudge: {ko: man drbd.conf에서 펜싱 정책과 핸들러를 읽어 봅니다., en: Read about the fencing policy and its handlers in man drbd.conf.}
-    diagnosis: {ko: $node의 r0.res에 정책과 두 핸들러를 넣고 drbdadm adjust로 적용합니다., en: 'Put the policy and both handlers into r0.res on $node, and apply them with drbdadm adjust.'}
+    nudge:
+      ko: man drbd.conf에서 fencing 정책과 핸들러를 읽어 봅니다.
+      en: Read about the fencing policy and its handlers in man drbd.conf.
+    diagnosis:
+      ko: $node에 정책과 두 핸들러가 모두 필요하며, 이 명령은 global_common.conf를 새로 씁니다.
+      en: $node needs the policy and both handlers; this rewrites global_common.conf.
     command:
       machine: $node
-      type: >-
-        sed -i -E 's/(fencing|(un)?fence-peer) +[^;]*;//g; s/(net|handlers) *\{ *\}//g' /etc/drbd.d/r0.res;
-        grep -q 'net *{' /etc/drbd.d/r0.res || sed -i '/^resource/a\  net { }' /etc/drbd.d/r0.res;
-        sed -i 's/net *{/& fencing resource-only;/' /etc/drbd.d/r0.res;
-        sed -i '/^resource/a\  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res;
+      type: |-
+        sed -i -E 's/(fencing|fence-peer|unfence-peer) +[^;]*;//g' /etc/drbd.d/r0.res
+        cat > /etc/drbd.d/global_common.conf <<EOF
+        common {
+          net { fencing resource-only; }
+          handlers {
+            fence-peer /usr/lib/drbd/crm-fence-peer.9.sh;
+            unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh;
+          }
+        }
+        EOF
         drbdadm adjust r0
   - goal: cautious
     each: *nodes
@@ -248,6 +263,35 @@ hints:
     nudge: {ko: pcs property에서 stonith-enabled를 확인합니다., en: Check stonith-enabled in pcs property.}
     diagnosis: {ko: 핸들러는 노드 펜싱을 대신하지 못합니다. 네트워크 전체가 갈라지면 제약 조건이 상대에게 전달되지 않습니다., en: "The handler doesn't replace node fencing. If the whole network splits, its constraint never reaches the peer."}
     command: {machine: node1, type: pcs property set stonith-enabled=true}
+
+  - goal: orders
+    nudge: {ko: 주문 1002와 1003은 어느 사본에 있었습니까?, en: Which copy had the orders 1002 and 1003?}
+    diagnosis:
+      ko: 버린 사본의 주문은 돌아오지 않으므로, 따로 저장해 두지 않았다면 되돌립니다.
+      en: A discarded copy's orders don't return, so go back unless you saved them elsewhere.
+    command: {machine: runs(fs), type: ls -l /var/www/html/orders}
+  - goal: [stale, healed]
+    nudge: {ko: 복제가 끊겼다가 이어지면 핸들러는 무엇을 합니까?, en: What do the handlers do when replication breaks and returns?}
+    diagnosis:
+      ko: 하나는 뒤처진 사본의 승격을 막는 제약 조건을 추가하고, 다른 하나는 그것을 지워야 합니다.
+      en: One must add a constraint that bars the stale copy, and the other must remove it.
+    command: {machine: node1, type: drbdadm dump; pcs constraint}
+  - goal: [restart, healed, weaknesses]
+    each: [node1, node2]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: restart
+    nudge: {ko: 재부팅한 DRBD는 설정을 어디에서 읽습니까?, en: Where does DRBD read its settings after a reboot?}
+    diagnosis:
+      ko: 두 노드의 파일에 정책과 핸들러가 있고, 복제 포트가 영구히 열려 있어야 합니다.
+      en: Both nodes' files need the policy and handlers, and its port must be open permanently.
+    command: {machine: node1, type: drbdadm dump; firewall-cmd --permanent --list-all}
 
 exam:
   - id: stale

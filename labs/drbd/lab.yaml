@@ -148,8 +148,9 @@ hints:
     diagnosis: {ko: 모니터 하나는 한 역할만 감시합니다. 역할마다 주기가 다른 모니터를 둡니다., en: 'A monitor watches one role. Give each role its own, with a different interval.'}
     command:
       machine: node1
-      type: >-
-        pcs resource op remove resource(drbd) monitor; pcs resource op add resource(drbd) monitor interval=29s role=Promoted;
+      type: |-
+        pcs resource op remove resource(drbd) monitor
+        pcs resource op add resource(drbd) monitor interval=29s role=Promoted
         pcs resource op add resource(drbd) monitor interval=31s role=Unpromoted
   - goal: site
     when: size(resources('Filesystem')) == 0
@@ -197,6 +198,35 @@ hints:
     nudge: {ko: pcs property에서 stonith-enabled를 확인합니다., en: Check stonith-enabled in pcs property.}
     diagnosis: {ko: 펜싱이 없으면 네트워크가 갈라질 때 두 노드가 모두 승격됩니다., en: 'Without fencing, both nodes are promoted when the network splits.'}
     command: {machine: node1, type: pcs property set stonith-enabled=true}
+
+  - goal: data
+    nudge: {ko: "미러를 포맷했거나, 빈 파일로 시작한 CIB를 적용했습니까?", en: "Did you format the mirror, or push a CIB that began empty?"}
+    diagnosis:
+      ko: 어느 쪽이든 기존 내용을 지우므로, 그 명령 전으로 되돌립니다.
+      en: Either one erases what was there, so go back to before that command.
+    command: {machine: node1, type: pcs status}
+  - goal: [power, weaknesses]
+    each: [Filesystem, website]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: secondary
+    nudge: {ko: Secondary의 DRBD가 내려가면 누가 알아차립니까?, en: Who notices when DRBD goes down on the Secondary?}
+    diagnosis:
+      ko: Unpromoted 역할에도 자주 실행되는 monitor가 따로 있어야 합니다.
+      en: The Unpromoted role needs a frequent monitor of its own.
+    command: {machine: node1, type: pcs resource config resource(drbd)}
+  - goal: power
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 이전 Primary가 펜싱되고, 승격한 노드에서 마운트와 웹 서버가 차례로 시작되어야 합니다.
+      en: The old Primary must be fenced, and the mount and server must follow the promotion.
+    command: {machine: node1, type: pcs constraint; pcs stonith config}
 
 exam:
   - id: secondary

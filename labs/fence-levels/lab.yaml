@@ -103,13 +103,14 @@ hints:
     when: resources('bmc-$node').exists(d, d.failed || size(d.machines) == 0)
     nudge: {ko: pcs status와 pcs stonith config에서 bmc-$node 장치를 확인합니다., en: Look at bmc-$node in pcs status and pcs stonith config.}
     diagnosis:
-      ko: 이 장치가 동작하지 않으면 펜싱은 매번 PDU로 넘어갑니다. BMC의 계정은 admin, 암호는 centos입니다.
-      en: While this device doesn't work, every fencing falls back on the PDUs. The BMC's account is admin, with the password centos.
+      ko: 이 장치가 작동하지 않으면 펜싱이 항상 PDU로 넘어가므로, 주소와 계정을 바로잡습니다.
+      en: While this device doesn't work, all fencing falls back on the PDUs, so correct its address and login.
     command:
       machine: node1
-      type: >-
-        pcs stonith update bmc-$node ip=fact('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12') username=admin password=centos;
-        pcs stonith enable bmc-$node; pcs stonith cleanup bmc-$node
+      type: |-
+        pcs stonith update bmc-$node ip=fact('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12') username=admin password=centos
+        pcs stonith enable bmc-$node
+        pcs stonith cleanup bmc-$node
   - goal: first
     nudge: {ko: pcs stonith level로 현재 레벨을 확인합니다., en: Look at the present levels with pcs stonith level.}
     diagnosis:
@@ -126,8 +127,8 @@ hints:
       en: On both PDUs, outlet 1 feeds node1 and outlet 2 feeds node2.
     command:
       machine: node1
-      type: >-
-        pcs stonith update resource(fence_apc ip=10.0.0.21) pcmk_host_map='node1:1;node2:2';
+      type: |-
+        pcs stonith update resource(fence_apc ip=10.0.0.21) pcmk_host_map='node1:1;node2:2'
         pcs stonith update resource(fence_apc ip=10.0.0.22) pcmk_host_map='node1:1;node2:2'
   - goal: fallback
     nudge: {ko: 서버의 전원 공급 장치는 두 개입니다. PDU 하나만 끄면 어떻게 됩니까?, en: A server has two power supplies. What happens if only one PDU cuts its outlet?}
@@ -136,9 +137,52 @@ hints:
       en: Only with both PDUs on one level does Pacemaker turn both outlets off before it turns either on.
     command:
       machine: node1
-      type: >-
-        pcs stonith level clear; for n in node1 node2; do pcs stonith level add 1 $n bmc-$n;
-        pcs stonith level add 2 $n resource(fence_apc ip=10.0.0.21) resource(fence_apc ip=10.0.0.22); done
+      type: |-
+        pcs stonith level clear
+        for n in node1 node2; do pcs stonith level add 1 $n bmc-$n; pcs stonith level add 2 $n resource(fence_apc ip=10.0.0.21) resource(fence_apc ip=10.0.0.22); done
+
+  - goal: [hang, only-a, only-b, power, weaknesses]
+    each: [node1, node2]
+    when: >-
+      size(resources('fence_apc')) == 2 && size(fenceLevels('$node')) > 1 && (size(fenceLevels('$node')) > 2
+      || !resources('fence_apc').all(d, d.id in fenceLevels('$node')[1])) && size(resources('bmc-$node')) == 1
+    nudge: {ko: pcs stonith level 출력을 확인합니다., en: Check pcs stonith level.}
+    diagnosis:
+      ko: 전원 공급 장치가 둘이므로, $node의 대체 수단은 두 PDU를 함께 쓰는 레벨 하나여야 합니다.
+      en: $node has two power supplies, so its only fallback must be one level with both PDUs.
+    command:
+      machine: node1
+      type: |-
+        pcs stonith level clear target $node
+        pcs stonith level add 1 $node bmc-$node
+        pcs stonith level add 2 $node resource(fence_apc ip~10.0.0.21) resource(fence_apc ip~10.0.0.22)
+  - goal: [hang, power, weaknesses]
+    when: cib('node1', "//rsc_location[@rsc=//primitive[@type='fence_apc']/@id][starts-with(@score, '-')]")
+    nudge: {ko: pcs constraint location --full 출력을 확인합니다., en: Check pcs constraint location --full.}
+    diagnosis:
+      ko: 노드는 자신에게 금지된 장치로 펜싱하지 않는데, 두 노드 모두 PDU가 필요합니다.
+      en: A node never fences with a device that is banned from it, and both need the PDUs.
+    command:
+      machine: node1
+      type: pcs constraint delete fact(cibValue('node1', "//rsc_location[@rsc=//primitive[@type='fence_apc']/@id][starts-with(@score, '-')]", 'id'))
+  - goal: [hang, only-a, only-b, power]
+    nudge: {ko: 각 레벨이 성공하면 서버의 전원이 정말 꺼집니까?, en: Does each level really cut the server's power when it succeeds?}
+    diagnosis:
+      ko: BMC가 아닌 레벨은 그 서버의 두 콘센트를 모두 꺼야 합니다.
+      en: Every level but the BMC's must switch off both of that server's outlets.
+    command: {machine: node1, type: pcs stonith config}
+  - goal: feeds
+    nudge: {ko: 두 PDU의 콘센트가 모두 켜져 있습니까?, en: Are the outlets of both PDUs switched on?}
+    diagnosis: {ko: 콘센트 하나가 꺼져 있는 서버는 다른 PDU가 꺼질 때 함께 꺼집니다., en: A server with one outlet off goes down with the other PDU.}
+    command:
+      machine: node1
+      type: fence_apc -a 10.0.0.21 -l apc -p apc -o list-status; fence_apc -a 10.0.0.22 -l apc -p apc -o list-status
+  - goal: fencing
+    nudge: {ko: PDU 없이 BMC만으로 펜싱할 수 있습니까?, en: Can a BMC fence without the PDUs?}
+    diagnosis:
+      ko: 첫 레벨에는 그 노드의 BMC만 있어야 하고, 지연이 짧아야 합니다.
+      en: The first level must have only that node's BMC, with no long delay.
+    command: {machine: node1, type: pcs stonith config}
 
 exam:
   - id: hang

@@ -103,7 +103,9 @@ hints:
   - goal: contain
     when: machines.node1.cluster.running && machines.node2.cluster.running && machines.node2.units.pacemaker.enabled
     nudge: {ko: 펜싱된 노드는 부팅한 뒤 왜 다시 펜싱을 시작합니까?, en: Why does a fenced node start fencing after it has booted?}
-    diagnosis: {ko: 클러스터가 부팅할 때 시작되기 때문입니다. 한 노드에서 이를 끄면 그 노드는 다음에 펜싱된 뒤 밖에 머뭅니다., en: 'The cluster starts at boot. Disable that on one node, and it stays out after it is fenced the next time.'}
+    diagnosis:
+      ko: 한 노드에서 부팅 시 자동 시작을 끄면, 다음에 펜싱된 뒤로는 합류하지 않습니다.
+      en: If one node doesn't start the cluster at boot, it stays out after its next fencing.
     command: {machine: node2, type: pcs cluster disable}
   - goal: contain
     when: "['node1', 'node2'].all(n, machines[n].running && !machines[n].cluster.quorate)"
@@ -135,8 +137,8 @@ hints:
     when: reached('contain') && size(machines.node1.cluster.online) == 2 && !['node1', 'node2'].all(n, 'wait_for_all' in machines[n].cluster.quorumOptions)
     nudge: {ko: pcs quorum config를 man votequorum과 비교합니다., en: Compare pcs quorum config with man votequorum.}
     diagnosis:
-      ko: wait_for_all이 꺼져 있어서 부팅한 노드가 혼자 쿼럼을 얻습니다. 이 옵션은 클러스터가 중지된 동안에만 바꿀 수 있습니다.
-      en: wait_for_all is off, so a node that boots gains quorum alone. The option can be changed only while the cluster is stopped.
+      ko: wait_for_all이 꺼져 있어 부팅한 노드가 혼자 쿼럼을 얻으며, 바꾸려면 클러스터를 중지해야 합니다.
+      en: Without wait_for_all a booting node gains quorum alone, and changing that needs a stopped cluster.
     command: {machine: node1, type: pcs cluster stop --all; pcs quorum update wait_for_all=1; pcs cluster start --all --wait=120}
   - goal: unattended
     each: *nodes
@@ -144,6 +146,40 @@ hints:
     nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
     diagnosis: {ko: 루프를 끊으려고 껐던 자동 시작을 되돌립니다., en: Take back the measure with which you broke the loop.}
     command: {machine: $node, type: pcs cluster enable}
+
+  - goal: once
+    nudge:
+      ko: 노드가 끊겨 있는 동안 펜싱이나 startup-fencing을 끈 적이 있습니까?
+      en: Was fencing or startup-fencing off while the nodes were apart?
+    diagnosis:
+      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
+      en: Once this goal is broken, only going back to before that moment restores it.
+    command: {machine: node1, type: pcs status}
+  - goal: [split, power, weaknesses]
+    when: same(option('startup-fencing'), 'false')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: startup-fencing이 꺼져 있으면 보이지 않는 노드를 꺼진 것으로 가정합니다.
+      en: Without startup-fencing, an unseen node is assumed to be off.
+    command: {machine: node1, type: pcs property set startup-fencing=true}
+  - goal: [power, weaknesses]
+    when: "'auto_tie_breaker' in machines.node1.cluster.quorumOptions"
+    nudge: {ko: pcs quorum config 출력을 확인합니다., en: Check pcs quorum config.}
+    diagnosis:
+      ko: auto_tie_breaker를 쓰면 node1이 죽을 때 node2도 쿼럼을 잃습니다.
+      en: With auto_tie_breaker, node2 loses quorum when node1 dies.
+    command:
+      machine: node1
+      type: |-
+        pcs cluster stop --all
+        pcs quorum update auto_tie_breaker=0 wait_for_all=1
+        pcs cluster start --all --wait=120
+  - goal: [split, power]
+    nudge: {ko: 혼자 남은 노드와 혼자 부팅한 노드는 각각 쿼럼을 갖습니까?, en: "Does a lone survivor have quorum, and a node that boots alone?"}
+    diagnosis:
+      ko: two_node로 살아남은 노드는 계속하고, wait_for_all로 부팅한 노드는 기다려야 합니다.
+      en: two_node must let the survivor go on, and wait_for_all must make the other wait.
+    command: {machine: node1, type: pcs quorum status}
 
 exam:
   - id: split

@@ -45,8 +45,8 @@ hints:
     when: &create-if "!resources('stonith').exists(d, d.id == 'kill-$node' || d.parameters.exists(name, d.parameters[name].contains('$node')))"
     nudge: &create-look {ko: $node의 전원을 차단할 장치가 있습니까?, en: Which device could cut the power of $node?}
     diagnosis: &create-why
-      ko: fence_virsh는 호스트를 통해 가상 머신의 전원을 끕니다. pcmk_host_map은 노드 이름을 가상 머신 이름에 대응시킵니다.
-      en: fence_virsh powers virtual machines off through the host. pcmk_host_map maps a node's name to that of its virtual machine.
+      ko: $node 노드를 펜싱할 장치가 없으며, fence_virsh는 호스트를 통해 가상 머신을 끕니다.
+      en: No device fences $node; fence_virsh can, by switching its virtual machine off on the host.
     command: &create
       machine: node1
       type: pcs stonith create kill-$node fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=$node.example.com:$node
@@ -56,18 +56,79 @@ hints:
     nudge: {ko: kill-$node의 값으로 fence_virsh를 직접 실행해 봅니다., en: Run fence_virsh manually with the values of kill-$node.}
     diagnosis: {ko: 호스트의 root 암호는 centos입니다., en: The host's root password is centos.}
     command: {machine: node1, type: pcs stonith update kill-$node password=centos && pcs stonith cleanup kill-$node}
-  - {goal: enabled, each: [node1, node2], when: *create-if, nudge: *create-look, diagnosis: *create-why, command: *create}
+  - goal: enabled
+    each: [node1, node2]
+    when: >-
+      !resources('stonith').exists(d, d.id == 'kill-$node'
+      || d.parameters.exists(name, d.parameters[name].contains('$node')))
+    nudge: {ko: $node의 전원을 차단할 장치가 있습니까?, en: Which device could cut the power of $node?}
+    diagnosis:
+      ko: $node 노드를 펜싱할 장치가 없으며, fence_virsh는 호스트를 통해 가상 머신을 끕니다.
+      en: No device fences $node; fence_virsh can, by switching its virtual machine off on the host.
+    command:
+      machine: node1
+      type: pcs stonith create kill-$node fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=$node.example.com:$node
+  - goal: enabled
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: head-start
+    when: size(resources('stonith')) == 1 && size(fenceDevices('node1')) == 1 && size(fenceDevices('node2')) == 1
+    nudge: {ko: 두 노드가 동시에 서로를 펜싱하면 어느 쪽이 살아남습니까?, en: "If both nodes fence at once, which one survives?"}
+    diagnosis:
+      ko: 장치가 하나이면 pcmk_delay_base에 노드별 지연을 적습니다.
+      en: With one device for both, pcmk_delay_base takes a delay for each node.
+    command:
+      machine: node1
+      type: pcs stonith update resource(stonith) pcmk_delay_base='node1.example.com:5s;node2.example.com:0s' pcmk_delay_max= delay=
   - goal: head-start
     when: size(resources('stonith pcmk_host_map=node1.example.com:node1')) > 0 && size(resources('stonith pcmk_host_map=node2.example.com:node2')) > 0
     nudge: {ko: '두 노드가 동시에 펜싱하면 어느 쪽이 살아남습니까?', en: 'If both nodes fence at once, which one survives?'}
     diagnosis:
-      ko: node1을 펜싱하는 장치만 기다리게 합니다. 5초면 충분합니다. 빈 값은 옵션을 지웁니다.
-      en: Only the device that fences node1 must wait, and 5 seconds are enough. An empty value removes an option.
+      ko: node1을 펜싱하는 장치만 기다려야 하며, 5초면 충분합니다.
+      en: Only the device that fences node1 must wait, and 5 seconds are enough.
     command:
       machine: node1
-      type: >-
-        pcs stonith update resource(stonith pcmk_host_map=node1.example.com:node1) pcmk_delay_base=5s pcmk_delay_max= delay=;
+      type: |-
+        pcs stonith update resource(stonith pcmk_host_map=node1.example.com:node1) pcmk_delay_base=5s pcmk_delay_max= delay=
         pcs stonith update resource(stonith pcmk_host_map=node2.example.com:node2) pcmk_delay_base= pcmk_delay_max= delay=
+
+  - goal: [network, roles, weaknesses]
+    each: [node1, node2]
+    when: fenceDevices('$node').exists(d, d.ip == '192.168.90.1')
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: 클러스터 네트워크에서 끊긴 노드는 192.168.90.1의 펜스 장치에 닿지 못합니다.
+      en: A node that loses the cluster's network can't reach a fence device at 192.168.90.1.
+    command:
+      machine: node1
+      type: pcs stonith update fact(fenceDevices('$node').filter(d, d.ip == '192.168.90.1')[0].id) ip=192.168.122.1
+  - goal: [back, weaknesses]
+    when: same(option('stonith-action'), 'off')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis: {ko: stonith-action이 off이면 펜싱된 노드가 꺼진 채로 남습니다., en: "With stonith-action=off, a fenced node stays off."}
+    command: {machine: node1, type: pcs property set stonith-action=reboot}
+  - goal: [back, roles, weaknesses]
+    each: [node1, node2]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: [race, network, roles]
+    nudge: {ko: 통신이 끊기면 어느 노드가 먼저 펜싱합니까?, en: Which node fences first after a split?}
+    diagnosis:
+      ko: node1의 펜싱만 지연되어야 하고, 장치는 끊긴 네트워크 없이도 닿아야 합니다.
+      en: Only node1's fencing may wait, and the devices must be reachable without the broken network.
+    command: {machine: node1, type: pcs stonith config}
+  - goal: back
+    nudge: {ko: 펜싱된 node2는 어떻게 돌아옵니까?, en: How does node2 return after it is fenced?}
+    diagnosis:
+      ko: 펜싱이 노드를 재부팅하고, 클러스터가 부팅할 때 시작되어야 합니다.
+      en: Fencing must reboot it, and its cluster must start at boot.
+    command: {machine: node1, type: pcs status; pcs stonith config}
 
 exam:
   - id: race

@@ -152,6 +152,32 @@ hints:
     diagnosis: {ko: 모든 노드에서 클러스터가 실행 중이고 부팅할 때도 시작되어야 합니다., en: 'The cluster must run on all nodes, and start at boot.'}
     command: *start
 
+  - goal: [online, failover]
+    each: [node1, node2, node3]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: [failover, weaknesses]
+    when: cib('node1', "//rsc_location[@rsc][@node][starts-with(@score, '-')]")
+    nudge: {ko: pcs constraint location --full 출력을 확인합니다., en: Check pcs constraint location --full.}
+    diagnosis:
+      ko: 음수 위치 점수가 있는 노드는 서비스를 넘겨받지 못할 수 있습니다.
+      en: A negative location score can keep a node from taking the service over.
+    command:
+      machine: node1
+      type: pcs constraint delete fact(cibValue('node1', "//rsc_location[@rsc][@node][starts-with(@score, '-')]", 'id'))
+  - goal: online
+    nudge: {ko: 다시 켠 노드에서 클러스터가 스스로 시작됩니까?, en: Does the cluster start by itself on a node that is powered on again?}
+    diagnosis: {ko: "세 노드가 모두 켜져 있고, 부팅할 때 클러스터를 시작해야 합니다.", en: "All three nodes must be on, and start the cluster at boot."}
+    command: {machine: node2, type: pcs status}
+  - goal: failover
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 두 노드가 남아 쿼럼을 유지하고, 그 가운데 하나는 스탠바이나 금지 상태가 아니어야 합니다.
+      en: Two nodes must remain for quorum, and one of them must be neither in standby nor banned.
+    command: {machine: node2, type: pcs status --full}
+
 exam:
   - id: online
     title: {ko: 전원을 다시 켠 노드가 복귀합니다., en: The node that was powered on again rejoins.}

@@ -94,6 +94,13 @@ hints:
     command: {machine: node1, type: pcs property set no-quorum-policy=freeze}
 
   - goal: locking
+    when: cib('node1', "//rsc_order[@first=//clone[.//@type='LVM-activate']/@id][@then=//clone[.//@type='lvmlockd']/@id]")
+    nudge: {ko: pcs constraint order --full 출력을 확인합니다., en: Check pcs constraint order --full.}
+    diagnosis: {ko: 순서가 거꾸로여서 잠금 서비스가 볼륨을 기다립니다., en: "The order is reversed, so the lock services wait for the volume."}
+    command:
+      machine: node1
+      type: pcs constraint delete fact(cibValue('node1', "//rsc_order[@first=//clone[.//@type='LVM-activate']/@id][@then=//clone[.//@type='lvmlockd']/@id]", 'id'))
+  - goal: locking
     when: size(resources('controld')) == 0
     nudge: &status {ko: pcs status를 확인합니다., en: Check pcs status.}
     diagnosis: {ko: DLM을 실행하는 리소스가 없습니다., en: No resource runs the DLM.}
@@ -110,7 +117,11 @@ hints:
       || cib('node1', "//primitive[@type='lvmlockd'][not(ancestor::clone)]") && cib('node1', "//clone//primitive[@type='controld']")
     nudge: *status
     diagnosis: {ko: 한 그룹에서 DLM이 lvmlockd보다 먼저 시작해야 합니다., en: 'The DLM must start before lvmlockd, in one group.'}
-    command: {machine: node1, type: 'pcs resource group add gfs2_locking resource(controld); pcs resource group add gfs2_locking resource(heartbeat:lvmlockd) --after resource(controld)'}
+    command:
+      machine: node1
+      type: |-
+        pcs resource group add gfs2_locking resource(controld)
+        pcs resource group add gfs2_locking resource(heartbeat:lvmlockd) --after resource(controld)
   - goal: locking
     when: >-
       !cib('node1', "//clone//primitive[@type='controld']")
@@ -127,14 +138,18 @@ hints:
     when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.pvs.all(pv, pv.startsWith('/dev/sdd')) && runs('LVM-activate') != ''
     nudge: &pvs {ko: node1에서 pvs를 실행합니다., en: Run pvs on node1.}
     diagnosis: &other-disk
-      ko: 다른 디스크에 만든 볼륨 그룹입니다. 삭제하고 다시 만듭니다. 그 안의 파일은 사라집니다.
-      en: The volume group is on another disk. Remove it and create it again. Its files will be lost.
+      ko: 볼륨 그룹이 다른 디스크에 있으므로, 파일과 함께 삭제하고 /dev/sdd에 다시 만듭니다.
+      en: The volume group is on another disk, so remove it, with its files, and use /dev/sdd.
     command:
       machine: node1
-      type: >-
-        pcs resource disable resource(LVM-activate) --wait=120; vgchange --lock-start vg_gfs2; vgremove -y vg_gfs2 &&
-        vgcreate --shared vg_gfs2 /dev/sdd && lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2 &&
-        mkfs.gfs2 -O -j3 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2; pcs resource enable resource(LVM-activate) --wait=120
+      type: |-
+        pcs resource disable resource(LVM-activate) --wait=120
+        vgchange --lock-start vg_gfs2
+        vgremove -y vg_gfs2 &&
+        vgcreate --shared vg_gfs2 /dev/sdd &&
+        lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2 &&
+        mkfs.gfs2 -O -j3 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
+        pcs resource enable resource(LVM-activate) --wait=120
   - goal: filesystem
     when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.pvs.all(pv, pv.startsWith('/dev/sdd'))
     nudge: *pvs
@@ -153,8 +168,15 @@ hints:
   - goal: filesystem
     when: has(lvm('node1').vgs.vg_gfs2) && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem != 'gfs2'
     nudge: {ko: node1에서 lsblk -f를 실행합니다., en: Run lsblk -f on node1.}
-    diagnosis: {ko: 볼륨에 GFS2가 없습니다., en: The volume holds no GFS2.}
-    command: {machine: node1, type: 'vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; mkfs.gfs2 -O -j3 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2'}
+    diagnosis:
+      ko: 볼륨에 GFS2가 없으며, 포맷하면 지금 들어 있는 것은 모두 지워집니다.
+      en: The volume holds no GFS2, and formatting erases whatever it holds.
+    command:
+      machine: node1
+      type: |-
+        vgchange --lock-start vg_gfs2
+        lvchange -asy vg_gfs2
+        mkfs.gfs2 -O -j3 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
   - goal: filesystem
     when: >-
       has(lvm('node1').vgs.vg_gfs2) && !(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.lockproto == 'lock_dlm'
@@ -163,13 +185,18 @@ hints:
     diagnosis:
       ko: 잠금 프로토콜은 lock_dlm이어야 하고, 잠금 테이블은 클러스터 이름으로 시작해야 합니다.
       en: The lock protocol must be lock_dlm, and the lock table must begin with the cluster name.
-    command: {machine: node1, type: 'vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2; tunegfs2 -o lockproto=lock_dlm,locktable=ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2'}
+    command:
+      machine: node1
+      type: |-
+        vgchange --lock-start vg_gfs2
+        lvchange -asy vg_gfs2
+        tunegfs2 -o lockproto=lock_dlm,locktable=ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
   - goal: filesystem
     when: runs('Filesystem directory=/gfs2-share') != '' && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3
     nudge: &journals {ko: 파일 시스템을 마운트할 노드는 몇 개이고 저널은 몇 개입니까?, en: 'How many nodes will mount it, and how many journals does it have?'}
     diagnosis: &journal-each
-      ko: 마운트하는 노드마다 저널이 하나씩 필요합니다. 저널은 마운트한 상태에서 추가합니다.
-      en: Each node that mounts it needs a journal. Journals are added while it is mounted.
+      ko: 마운트하는 노드마다 저널이 필요하며, 저널은 마운트된 상태에서 추가합니다.
+      en: Each node needs a journal, which can be added only while it is mounted.
     command: {machine: runs(Filesystem), type: "gfs2_jadd -j fact(3 - lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals) /gfs2-share"}
   - goal: filesystem
     when: has(lvm('node1').vgs.vg_gfs2) && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals < 3
@@ -177,9 +204,12 @@ hints:
     diagnosis: *journal-each
     command:
       machine: node1
-      type: >-
-        vgchange --lock-start vg_gfs2; lvchange -asy vg_gfs2;
-        mount /dev/vg_gfs2/lv_gfs2 /mnt && gfs2_jadd -j fact(3 - lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals) /mnt; umount /mnt
+      type: |-
+        vgchange --lock-start vg_gfs2
+        lvchange -asy vg_gfs2
+        mount /dev/vg_gfs2/lv_gfs2 /mnt &&
+        gfs2_jadd -j fact(3 - lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals) /mnt
+        umount /mnt
 
   - goal: mounted
     when: has(lvm('node1').vgs.vg_gfs2) && size(resources('LVM-activate')) == 0
@@ -194,6 +224,13 @@ hints:
     nudge: *status
     diagnosis: {ko: 클론이 아닌 그룹은 한 노드에서만 실행됩니다., en: A group that is not cloned runs on one node only.}
     command: {machine: node1, type: "pcs resource clone fact(resource('LVM-activate').parents[0]) meta interleave=true"}
+  - goal: mounted
+    when: cib('node1', "//rsc_order[@first=//clone[.//@type='LVM-activate']/@id][@then=//clone[.//@type='lvmlockd']/@id]")
+    nudge: {ko: pcs constraint order --full 출력을 확인합니다., en: Check pcs constraint order --full.}
+    diagnosis: {ko: 순서가 거꾸로여서 잠금 서비스가 볼륨을 기다립니다., en: "The order is reversed, so the lock services wait for the volume."}
+    command:
+      machine: node1
+      type: pcs constraint delete fact(cibValue('node1', "//rsc_order[@first=//clone[.//@type='LVM-activate']/@id][@then=//clone[.//@type='lvmlockd']/@id]", 'id'))
   - goal: mounted
     when: >-
       resources('LVM-activate').exists(r, r.parents != resource('controld').parents)
@@ -229,6 +266,73 @@ hints:
     command:
       machine: node1
       type: pcs resource group add fact(resource('LVM-activate').parents[size(resource('LVM-activate').parents) - 1]) resource(Filesystem)
+
+  - goal: fencing
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: fencing
+    when: machines.node1.cluster.dc != '' && size(resources('stonith')) == 0
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: 펜스 장치가 없으므로 장애가 난 노드의 리소스를 복구할 수 없습니다.
+      en: There is no fence device, so nothing can be recovered from a failed node.
+    command:
+      machine: node1
+      type: pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='node1.example.com:node1;node2.example.com:node2;node3.example.com:node3'
+  - goal: fencing
+    nudge: {ko: 어느 장치가 어느 노드를 펜싱합니까?, en: Which device fences which node?}
+    diagnosis:
+      ko: 노드마다 활성화된 장치가 있어야 하고, 그 장치의 주소와 계정, 노드 이름이 맞아야 합니다.
+      en: Every node needs an enabled device with the right address, login and node name.
+    command: {machine: node1, type: pcs stonith config}
+  - goal: [frozen, split, weaknesses]
+    each: [LVM-activate, Filesystem]
+    when: resources('$node').exists(r, size(r.parents) > 0) && !same(meta('$node', 'interleave'), 'true')
+    nudge: {ko: pcs resource config에서 클론의 메타 속성을 확인합니다., en: Check the clones' meta attributes in pcs resource config.}
+    diagnosis:
+      ko: interleave=true가 없으면 한 노드가 빠질 때 모든 노드에서 마운트가 재시작됩니다.
+      en: Without interleave=true, the mount restarts on all nodes whenever one leaves.
+    command: {machine: node1, type: "pcs resource meta fact(resource('$node').parents[0]) interleave=true"}
+  - goal: [unfenced, split, weaknesses]
+    each: [node1, node2, node3]
+    when: file('$node', '/etc/dlm/dlm.conf').matches(r'(?m)^\s*enable_fencing\s*=\s*0')
+    nudge: {ko: $node의 /etc/dlm/dlm.conf를 읽어 봅니다., en: Read /etc/dlm/dlm.conf on $node.}
+    diagnosis:
+      ko: enable_fencing=0으로 시작한 DLM은 아직 쓰고 있을지 모르는 노드의 잠금을 넘겨줍니다.
+      en: A DLM that starts with enable_fencing=0 hands out the locks of a node that may still write.
+    command: {machine: $node, type: sed -i /enable_fencing/d /etc/dlm/dlm.conf}
+  - goal: [split, weaknesses]
+    each: [node1, node2, node3]
+    when: file('$node', '/etc/fstab').matches(r'(?m)^[^#\n]*\s/gfs2-share\s')
+    nudge: {ko: $node의 /etc/fstab을 읽어 봅니다., en: Read /etc/fstab on $node.}
+    diagnosis: {ko: 클러스터만 마운트해야 하는 볼륨이 fstab에 있습니다., en: fstab lists a volume that only the cluster may mount.}
+    command: {machine: $node, type: sed -i '\|\s/gfs2-share\s|d' /etc/fstab}
+  - goal: [split, weaknesses]
+    each: [controld, heartbeat:lvmlockd, LVM-activate, Filesystem]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [frozen, split]
+    nudge: {ko: 한 노드가 빠지면 다른 노드의 마운트는 어떻게 됩니까?, en: What happens to the other nodes' mounts when one node is lost?}
+    diagnosis:
+      ko: 그 노드가 펜싱될 때까지 기다렸다가, 클론이 interleave이면 재시작 없이 계속됩니다.
+      en: They wait until it is fenced, and go on without a restart if the clones are interleaved.
+    command: {machine: node1, type: pcs resource config}
+  - goal: unfenced
+    nudge: {ko: 펜싱이 실패하면 DLM은 무엇을 해야 합니까?, en: What must the DLM do if fencing fails?}
+    diagnosis:
+      ko: 기다려야 하므로, dlm.conf와 controld의 args 어디에서도 펜싱을 끄면 안 됩니다.
+      en: It must wait, so neither dlm.conf nor the args of controld may turn its fencing off.
+    command: {machine: node1, type: dlm_tool status; pcs resource config resource(controld)}
 
 exam:
   - id: frozen

@@ -63,8 +63,8 @@ hints:
     diagnosis: {ko: 기존 파일은 크기가 유지되므로 새 파일로 백스토어를 만듭니다., en: 'An existing file keeps its size, so make the backstore with a new one.'}
     command:
       machine: node4
-      type: >-
-        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.path != '' && b.gib <= 1.8)[0].name);
+      type: |-
+        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.path != '' && b.gib <= 1.8)[0].name)
         targetcli backstores/fileio create larger /var/lib/iscsi_disks/larger.img 2G
   - goal: lun
     when: size(machines.node4.target.names) > 1 && machines.all(n, size(machines[n].initiator.targets) < 2)
@@ -107,6 +107,23 @@ hints:
     nudge: {ko: $node에서 vgs --foreign과 lvmdevices를 확인합니다., en: Check vgs --foreign and lvmdevices on $node.}
     diagnosis: {ko: LVM은 그 노드의 장치 파일에 없는 디스크를 무시합니다., en: LVM ignores a disk that is not in that node's devices file.}
     command: {machine: $node, type: lvmdevices --adddev /dev/sdc}
+
+  - goal: online
+    nudge: {ko: 작업하는 동안 웹 사이트를 중지하거나 마운트를 해제했습니까?, en: Did you stop or unmount the website while you worked?}
+    diagnosis:
+      ko: 볼륨과 XFS는 사용 중에도 늘릴 수 있으므로, 중단하기 전으로 되돌립니다.
+      en: The volume and XFS can grow while in use, so go back to before the break.
+    command: {machine: node1, type: pcs status}
+  - goal: data
+    nudge: {ko: 공간을 만들려고 파일을 지우거나 다시 포맷했습니까?, en: Did you delete files or format the volume to make room?}
+    diagnosis: {ko: 잃은 파일은 그 명령 전으로 되돌려야만 돌아옵니다., en: Lost files return only if you go back to before that command.}
+    command: {machine: runs(fs), type: ls -l /var/www/html}
+  - goal: [power, blackout]
+    nudge: {ko: 재부팅한 뒤에도 모든 노드가 두 디스크를 다 봅니까?, en: Does every node still see both disks after a reboot?}
+    diagnosis:
+      ko: 새 LUN이 저장된 타깃 설정과 모든 노드의 LVM 장치 파일에 있어야 합니다.
+      en: The new LUN must be in the target's saved configuration, and in every node's devices file.
+    command: {machine: node2, type: lvmdevices; pvs --foreign}
 
 promises:
   - id: power

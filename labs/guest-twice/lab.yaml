@@ -55,12 +55,18 @@ hints:
     command: {machine: node1, type: iptables -F; sleep 20; crm_resource --wait}
   - goal: restored
     nudge: {ko: node1의 /root에 백업이 있습니다., en: There is a backup in /root on node1.}
-    diagnosis: {ko: 디스크를 덮어쓰기 전에 모든 노드에서 게스트를 중지합니다., en: Stop the guest on every node before you overwrite its disk.}
+    diagnosis:
+      ko: 모든 노드에서 게스트를 중지한 뒤 디스크를 백업으로 덮어쓰며, 백업 이후의 데이터는 사라집니다.
+      en: Stop the guest everywhere and overwrite its disk with the backup, which loses anything newer.
     command:
       machine: node1
-      type: >-
-        pcs resource disable resource(VirtualDomain); pcs resource refresh; crm_resource --wait;
-        qemu-img convert -O raw /root/shop-backup.qcow2 /dev/sdb; pcs resource enable resource(VirtualDomain); sleep 30
+      type: |-
+        pcs resource disable resource(VirtualDomain)
+        pcs resource refresh
+        crm_resource --wait
+        qemu-img convert -O raw /root/shop-backup.qcow2 /dev/sdb
+        pcs resource enable resource(VirtualDomain)
+        sleep 30
   - goal: prevented
     when: meta('VirtualDomain', 'requires') in ['quorum', 'nothing']
     nudge: {ko: pcs resource config에서 메타 속성을 확인합니다., en: Check the meta attributes in pcs resource config.}
@@ -71,6 +77,30 @@ hints:
     nudge: {ko: pcs property config를 확인합니다., en: Check pcs property config.}
     diagnosis: {ko: 혼자 시작한 노드가 상대를 펜싱하지 않고 게스트를 시작할 수 있습니다., en: A node that starts alone may start the guest without fencing the other.}
     command: {machine: node1, type: pcs property set startup-fencing=true}
+
+  - goal: prevented
+    when: same(option('stonith-enabled'), 'false') && reached('twice') && size(machines.node1.cluster.online) == 2
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: [once, weaknesses]
+    each: [VirtualDomain]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: once
+    nudge: {ko: 노드가 끊기면 게스트를 다시 시작하기 전에 무엇이 일어나야 합니까?, en: What must happen before the guest starts again after a split?}
+    diagnosis:
+      ko: 한 노드가 펜스 레이스에서 이기고, 게스트는 그 펜싱이 끝날 때까지 기다려야 합니다.
+      en: One node must win the fence race, and the guest must wait for that fencing.
+    command: {machine: node1, type: pcs config}
 
 promises:
   - id: once

@@ -78,8 +78,8 @@ hints:
     diagnosis: {ko: 에이전트는 암호를 입력할 수 없으므로 $node에 키가 필요합니다., en: "The agent can't type a password, so $node needs a key."}
     command:
       machine: $node
-      type: >-
-        test -f ~/.ssh/id_ed25519 || ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519;
+      type: |-
+        test -f ~/.ssh/id_ed25519 || ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
         sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no fact('$node' == 'node1' ? 'node2' : 'node1')
   - goal: path
     nudge: *login
@@ -94,9 +94,9 @@ hints:
     diagnosis: {ko: 클러스터는 이 파일을 복사해 주지 않습니다., en: "The cluster doesn't copy this file."}
     command:
       machine: $node
-      type: >-
-        virsh dumpxml --inactive shop > /etc/pacemaker/shop.xml; scp /etc/pacemaker/shop.xml fact('$node' == 'node1' ? 'node2' : 'node1'):/etc/pacemaker/
-        fact(size(resources('VirtualDomain')) > 0 ? '&& pcs resource update ' + resource('VirtualDomain').id + ' config=/etc/pacemaker/shop.xml && pcs resource refresh' : '')
+      type: |-
+        virsh dumpxml --inactive shop > /etc/pacemaker/shop.xml
+        scp /etc/pacemaker/shop.xml fact('$node' == 'node1' ? 'node2' : 'node1'):/etc/pacemaker/ fact(size(resources('VirtualDomain')) > 0 ? '&& pcs resource update ' + resource('VirtualDomain').id + ' config=/etc/pacemaker/shop.xml && pcs resource refresh' : '')
   - goal: managed
     when: size(resources('VirtualDomain')) == 0
     nudge: {ko: pcs resource describe VirtualDomain을 읽어 봅니다., en: Read pcs resource describe VirtualDomain.}
@@ -126,7 +126,16 @@ hints:
     when: runs('VirtualDomain') == 'node2'
     nudge: {ko: 게스트는 지금 어느 노드에 있습니까?, en: Where is the guest now?}
     diagnosis: {ko: 게스트를 node1로 되돌린 뒤 다시 시도합니다., en: 'Bring the guest back to node1, and try again.'}
-    command: {machine: node1, type: pcs resource cleanup; pcs node unstandby node1; pcs node standby node2; sleep 30; pcs node unstandby node2; pcs node standby node1; sleep 30}
+    command:
+      machine: node1
+      type: |-
+        pcs resource cleanup
+        pcs node unstandby node1
+        pcs node standby node2
+        sleep 30
+        pcs node unstandby node2
+        pcs node standby node1
+        sleep 30
   - goal: emptied
     nudge: {ko: 노드의 리소스를 모두 내보내는 명령은 무엇입니까?, en: Which command moves every resource off a node?}
     diagnosis: {ko: 스탠바이 노드는 리소스를 실행하지 않습니다., en: A node on standby runs no resource.}
@@ -135,6 +144,45 @@ hints:
     nudge: {ko: pcs status에서 노드의 상태와 실패 기록을 확인합니다., en: Check the nodes and the failures in pcs status.}
     diagnosis: {ko: 스탠바이는 해제할 때까지 유지됩니다., en: Standby lasts until you end it.}
     command: {machine: node1, type: pcs node unstandby --all; pcs resource cleanup}
+
+  - goal: intact
+    nudge: {ko: 게스트가 두 노드에서 동시에 실행된 적이 있습니까?, en: Has the guest ever run on both nodes at once?}
+    diagnosis:
+      ko: 그랬다면 디스크가 손상되었으므로 되돌리고, 아니면 스토리지를 확인하고 재시작합니다.
+      en: If so its disk is damaged, so go back; otherwise check its storage and restart it.
+    command: {machine: node1, type: pcs status --full}
+  - goal: maintenance
+    each: [node1, node2]
+    when: "![49152, 49215].all(port, allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', port))"
+    nudge:
+      ko: $node에서 firewall-cmd --permanent --list-ports 출력을 확인합니다.
+      en: Check firewall-cmd --permanent --list-ports on $node.
+    diagnosis:
+      ko: 게스트가 $node 쪽으로 옮겨 올 때 쓰는 포트가 모두 열려 있지는 않습니다.
+      en: Not all ports for a migration to $node are open for good.
+    command: {machine: $node, type: firewall-cmd --permanent --add-port=49152-49215/tcp; firewall-cmd --reload}
+  - goal: [failure, weaknesses]
+    each: [VirtualDomain]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: maintenance
+    nudge: {ko: 게스트는 양방향 모두 재부팅 없이 옮겨 갈 수 있습니까?, en: Can the guest move in both directions without a reboot?}
+    diagnosis:
+      ko: allow-migrate=true와, 양방향의 SSH 키와 마이그레이션 포트가 필요합니다.
+      en: That takes allow-migrate=true, and SSH keys and migration ports both ways.
+    command: {machine: node1, type: pcs resource config resource(VirtualDomain)}
+  - goal: failure
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 두 노드에 같은 XML 파일이 있어야 하고, monitor가 죽은 게스트를 곧 발견해야 합니다.
+      en: Both need the same XML file, and a monitor must soon find a dead guest.
+    command: {machine: node1, type: pcs resource config resource(VirtualDomain)}
 
 promises:
   - id: maintenance

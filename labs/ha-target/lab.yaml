@@ -89,7 +89,11 @@ hints:
       !cib('node1', "//rsc_colocation[@with-rsc-role='Promoted' and @score='INFINITY']")
     nudge: {ko: 어느 노드가 /dev/drbd0에 쓸 수 있습니까?, en: Which node can write to /dev/drbd0?}
     diagnosis: {ko: 그룹을 미러의 Promoted 역할과 코로케이션으로 묶습니다., en: Colocate the group with the Promoted role of the mirror.}
-    command: {machine: node1, type: "pcs constraint colocation add fact(resource('IPaddr2').parents[0]) with Promoted mirror-clone --force; pcs resource cleanup"}
+    command:
+      machine: node1
+      type: |-
+        pcs constraint colocation add fact(resource('IPaddr2').parents[0]) with Promoted mirror-clone --force
+        pcs resource cleanup
   - goal: export
     when: >-
       !cib('node1', "//rsc_order[@first-action='promote' and @then-action='start']")
@@ -102,10 +106,9 @@ hints:
     diagnosis: {ko: '타깃 리소스에는 이름, 포털, 허용할 이니시에이터가 필요합니다.', en: 'The target needs its name, its portal and the initiators that it admits.'}
     command:
       machine: node1
-      type: >-
-        pcs resource create target iSCSITarget iqn=iqn.2023-02.com.example:ha portals=192.168.90.200:3260
-        allowed_initiators=iqn.2023-02.com.example:node3.init --group fact(resource('IPaddr2').parents[0])
-        --before fact(size(resources('iSCSILogicalUnit')) > 0 ? resource('iSCSILogicalUnit').id : resource('IPaddr2').id); pcs resource cleanup
+      type: |-
+        pcs resource create target iSCSITarget iqn=iqn.2023-02.com.example:ha portals=192.168.90.200:3260 allowed_initiators=iqn.2023-02.com.example:node3.init --group fact(resource('IPaddr2').parents[0]) --before fact(size(resources('iSCSILogicalUnit')) > 0 ? resource('iSCSILogicalUnit').id : resource('IPaddr2').id)
+        pcs resource cleanup
   - goal: export
     when: size(resources('iSCSILogicalUnit')) == 0
     nudge: {ko: pcs resource describe iSCSILogicalUnit을 읽어 봅니다., en: Read pcs resource describe iSCSILogicalUnit.}
@@ -132,17 +135,52 @@ hints:
     diagnosis: {ko: 두 리소스의 타깃 이름이 같아야 합니다. allowed_initiators가 없으면 누구나 쓸 수 있습니다., en: 'Both resources must name the same target. Without allowed_initiators, anyone may write.'}
     command:
       machine: node1
-      type: >-
-        pcs resource update resource(iSCSITarget) iqn=iqn.2023-02.com.example:ha portals=192.168.90.200:3260 allowed_initiators=iqn.2023-02.com.example:node3.init;
-        pcs resource update resource(iSCSILogicalUnit) target_iqn=iqn.2023-02.com.example:ha path=/dev/drbd0; pcs resource cleanup
+      type: |-
+        pcs resource update resource(iSCSITarget) iqn=iqn.2023-02.com.example:ha portals=192.168.90.200:3260 allowed_initiators=iqn.2023-02.com.example:node3.init
+        pcs resource update resource(iSCSILogicalUnit) target_iqn=iqn.2023-02.com.example:ha path=/dev/drbd0
+        pcs resource cleanup
   - goal: client
     nudge: {ko: node3에서 iscsiadm -m session과 dmesg를 확인합니다., en: Check iscsiadm -m session and dmesg on node3.}
     diagnosis: {ko: 가상 IP로 로그인한 뒤 마운트합니다. I/O 오류로 중단된 XFS는 다시 마운트해야 합니다., en: 'Log in at the virtual IP, and mount. An XFS that an I/O error has shut down must be mounted again.'}
-    command: {machine: node3, type: umount /srv; iscsiadm -m discovery -t sendtargets -p 192.168.90.200 --login; iscsiadm -m session --rescan; sleep 2; mount /dev/sdb /srv}
+    command:
+      machine: node3
+      type: |-
+        umount /srv
+        iscsiadm -m discovery -t sendtargets -p 192.168.90.200 --login
+        iscsiadm -m session --rescan
+        sleep 2
+        mount /dev/sdb /srv
   - goal: seamless
     nudge: {ko: 그룹은 역순으로 중지됩니다. LUN이 없어지는 순간에도 타깃에 접속할 수 있습니까?, en: A group stops in reverse order. Can the target still be reached when its LUN goes?}
     diagnosis: {ko: 가상 IP가 맨 마지막에 시작하고 맨 먼저 중지되어야 합니다., en: The virtual IP must start last and stop first.}
     command: {machine: node1, type: "pcs resource group add fact(resource('iSCSILogicalUnit').parents[0]) resource(IPaddr2) --after resource(iSCSILogicalUnit)"}
+
+  - goal: [power, blackout, weaknesses]
+    each: [node1, node2]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [power, weaknesses]
+    each: [iSCSITarget, iSCSILogicalUnit, IPaddr2]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [power, blackout]
+    nudge: {ko: 타깃이 옮겨 가거나 재시작되는 동안 이니시에이터는 무엇을 봅니까?, en: What does an initiator see while the target moves or restarts?}
+    diagnosis:
+      ko: 가상 IP는 승격과 타깃, LUN이 모두 준비된 뒤에만 응답해야 합니다.
+      en: The virtual IP may answer only after the promotion, the target and its LUN.
+    command: {machine: node1, type: pcs resource config; pcs constraint}
 
 promises:
   - id: power

@@ -55,25 +55,84 @@ hints:
     command: {machine: node1, type: ipmitool -I lanplus -H 10.0.0.12 -U admin -P centos power on; sleep 60}
   - goal: reach
     nudge: {ko: 두 노드의 nmcli con을 비교합니다., en: Compare nmcli con on the two nodes.}
-    diagnosis: {ko: node2의 eth2 프로필은 자동으로 연결되지 않습니다., en: The profile eth2 of node2 does not connect by itself.}
+    diagnosis:
+      ko: node2의 eth2 프로필이 지금도, 부팅할 때도 연결되어야 합니다.
+      en: The profile eth2 of node2 must be connected now and at boot.
     command: {machine: node2, type: nmcli con mod eth2 connection.autoconnect yes; nmcli con up eth2}
   - goal: identify
     nudge: {ko: node2를 끄고 두 BMC에 전원 상태를 물어봅니다., en: 'Shut node2 down, and ask both BMCs for their power status.'}
     diagnosis: {ko: 자산 목록의 두 주소가 서로 바뀌어 있습니다., en: The inventory has the two addresses the wrong way round.}
     command: {machine: node1, type: lab answer identify 10.0.0.12}
   - goal: fence
-    nudge: {ko: pcs stonith config의 주소와 노드를 직접 확인한 결과와 비교합니다., en: Compare the addresses and nodes in pcs stonith config with what you found.}
+    when: >-
+      same(option('stonith-enabled'), 'false') && fenceDevices('node1').map(d, d.ip) == ['10.0.0.11']
+      && fenceDevices('node2').map(d, d.ip) == ['10.0.0.12']
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
     diagnosis:
-      ko: 서버마다 그 서버의 BMC를 가리키는 장치가 하나씩 필요하고 펜싱도 켜야 합니다. 이 명령은 기존 장치를 모두 교체합니다.
-      en: Each server needs one device that points to its own BMC, and fencing must be enabled. This command replaces all existing devices.
+      ko: stonith-enabled가 false이면 클러스터는 펜스 장치를 쓰지 않습니다.
+      en: While stonith-enabled is false, the cluster never uses its fence devices.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: fence
+    each: [node1, node2]
+    when: size(resources('bmc-$node')) == 0
+    nudge:
+      ko: pcs stonith config의 주소와 노드를 직접 확인한 결과와 비교합니다.
+      en: Compare the addresses and nodes in pcs stonith config with what you found.
+    diagnosis:
+      ko: $node에는 자기 BMC를 가리키고 그 노드만 펜싱하는 장치가 필요합니다.
+      en: $node needs a device that points to its own BMC and fences only it.
     command:
       machine: node1
-      type: >-
-        pcs property set stonith-enabled=false;
-        for device in $(pcs stonith config | awk '/Resource:/ {print $2}'); do pcs stonith delete $device; done;
-        pcs stonith create bmc-node1 fence_ipmilan ip=10.0.0.11 username=admin password=centos lanplus=1 pcmk_host_list=node1 pcmk_delay_base=5s;
-        pcs stonith create bmc-node2 fence_ipmilan ip=10.0.0.12 username=admin password=centos lanplus=1 pcmk_host_list=node2;
-        pcs property set stonith-enabled=true
+      type: |-
+        pcs stonith create bmc-$node fence_ipmilan ip=fact('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12') username=admin password=centos lanplus=1 pcmk_host_list=$node
+  - goal: fence
+    each: [node1, node2]
+    when: >-
+      size(resources('bmc-$node username=admin password=centos lanplus=1 pcmk_host_list=$node ip=' + ('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12'))) == 0
+    nudge:
+      ko: pcs stonith config의 주소와 노드를 직접 확인한 결과와 비교합니다.
+      en: Compare the addresses and nodes in pcs stonith config with what you found.
+    diagnosis:
+      ko: bmc-$node 장치는 $node의 BMC에 로그인하고 그 노드만 펜싱해야 합니다.
+      en: bmc-$node must log in to the BMC of $node, and fence only that node.
+    command:
+      machine: node1
+      type: |-
+        pcs stonith update bmc-$node ip=fact('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12') username=admin password=centos lanplus=1 pcmk_host_list=$node
+        pcs stonith cleanup
+  - goal: fence
+    when: resources('stonith').exists(d, !(d.id in ['bmc-node1', 'bmc-node2']))
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis: {ko: "서버마다 장치는 하나면 되므로, 나머지는 삭제합니다.", en: "One device for each server is enough, so delete the others."}
+    command:
+      machine: node1
+      type: pcs stonith delete fact(resources('stonith').filter(d, !(d.id in ['bmc-node1', 'bmc-node2']))[0].id)
+  - goal: fence
+    nudge: {ko: pcs status에서 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
+    diagnosis: {ko: 시작에 실패한 장치는 실패 기록을 지워야 다시 시도됩니다., en: A device that failed to start is tried again only after a cleanup.}
+    command: {machine: node1, type: pcs stonith cleanup}
+
+  - goal: [split, weaknesses]
+    when: >-
+      size(fenceDevices('node1')) == 1 && size(fenceDevices('node2')) == 1
+      && fenceDevices('node1')[0].id != fenceDevices('node2')[0].id && seconds(option('priority-fencing-delay')) == 0
+      && fenceDevices('node1')[0].maxDelay == fenceDevices('node2')[0].maxDelay
+      && fenceDevices('node1')[0].minDelay == fenceDevices('node2')[0].minDelay
+    nudge: {ko: 두 노드가 동시에 서로를 펜싱하면 어느 쪽이 살아남습니까?, en: "If both nodes fence each other at once, which one survives?"}
+    diagnosis:
+      ko: 두 노드의 지연이 같으므로, node1의 펜싱만 지연해 승자를 정합니다.
+      en: Neither node has a head start, so delay only the fencing of node1.
+    command:
+      machine: node1
+      type: |-
+        pcs stonith update fact(fenceDevices('node1')[0].id) pcmk_delay_base=5s pcmk_delay_max= delay=
+        pcs stonith update fact(fenceDevices('node2')[0].id) pcmk_delay_base= pcmk_delay_max= delay=
+  - goal: [hang-node1, split]
+    nudge: {ko: "각 장치는 어느 서버의 전원을 끄고, 어느 장치가 기다립니까?", en: "Whose power does each device cut, and which one waits?"}
+    diagnosis:
+      ko: 장치는 펜싱 대상 노드의 BMC를 가리키고, 한 노드의 펜싱만 지연되어야 합니다.
+      en: Each must point to its target's own BMC, and only one node's fencing may wait.
+    command: {machine: node1, type: pcs stonith config}
 
 promises:
   - id: hang-node1

@@ -99,22 +99,24 @@ hints:
     when: machines.node4.target.backstores.exists(b, b.gib != 2.0 && b.name in ['data', 'nfs', 'gfs2'])
     nudge: {ko: targetcli ls backstores에서 크기를 확인합니다., en: Check the sizes in targetcli ls backstores.}
     diagnosis:
-      ko: 크기가 2 GiB가 아닌 백스토어가 있습니다. 기존 파일은 크기가 유지되므로 파일도 함께 지우고 다시 만듭니다.
-      en: A backstore is not 2 GiB. An existing file keeps its size, so delete the file too before you create it again.
+      ko: 2 GiB가 아닌 백스토어가 있고 파일의 크기는 그대로 남으므로, 데이터와 함께 파일까지 삭제합니다.
+      en: A backstore isn't 2 GiB and its file keeps that size, so delete both, with their data.
     command:
       machine: node4
-      type: >-
-        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.gib != 2.0)[0].name);
+      type: |-
+        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.gib != 2.0)[0].name)
         rm -f fact(machines.node4.target.backstores.filter(b, b.gib != 2.0)[0].path)
   - goal: luns
     when: size(machines.node4.target.backstores.filter(b, b.gib == 2.0)) < 3
     nudge: *tree
     diagnosis:
-      ko: 2 GiB 백스토어가 더 필요합니다. 파일을 둘 디렉터리가 먼저 있어야 합니다.
-      en: More 2 GiB backstores are needed. The directory for their files must exist first.
+      ko: 2 GiB 백스토어가 세 개 필요하며, 파일을 둘 디렉터리가 먼저 있어야 합니다.
+      en: Three 2 GiB backstores are needed, in a directory that exists.
     command:
       machine: node4
-      type: mkdir -p /var/lib/iscsi_disks; for b in data nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
+      type: |-
+        mkdir -p /var/lib/iscsi_disks
+        for b in data nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
   - goal: luns
     when: size(machines.node4.target.names) == 0
     nudge: *tree
@@ -146,8 +148,8 @@ hints:
       || !machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name))
     nudge: {ko: $node의 /etc/iscsi/initiatorname.iscsi를 확인합니다., en: Read /etc/iscsi/initiatorname.iscsi on $node.}
     diagnosis:
-      ko: $node에 고유한 이름을 지정하지 않았습니다. iscsid는 시작할 때만 이름을 읽습니다.
-      en: $node has not been given a name of its own. iscsid reads the name only when it starts.
+      ko: $node에는 고유한 이름이 필요하며, iscsid는 시작할 때만 이름을 읽습니다.
+      en: $node needs a name of its own, which iscsid reads only when it starts.
     command:
       machine: $node
       type: echo InitiatorName=iqn.2023-02.com.example:$node.init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
@@ -166,14 +168,27 @@ hints:
       && machines.node4.target.writable[machines.$node.initiator.name] < 3
     nudge: {ko: targetcli ls에서 $node의 Mapped LUNs를 확인합니다., en: Check the Mapped LUNs of $node in targetcli ls.}
     diagnosis:
-      ko: 매핑된 LUN이 모자라거나 읽기 전용(ro)입니다. ACL을 다시 만들면 모든 LUN이 rw로 매핑됩니다.
-      en: Mapped LUNs are missing or read-only (ro). A new ACL maps every LUN as rw.
+      ko: 매핑된 LUN이 빠졌거나 읽기 전용이므로, ACL을 다시 만들어 모두 rw로 매핑합니다.
+      en: Mapped LUNs are missing or read-only, and a new ACL maps them all as rw.
     command:
       machine: node4
-      type: >-
-        targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/acls delete fact(machines.$node.initiator.name);
+      type: |-
+        targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/acls delete fact(machines.$node.initiator.name)
         targetcli iscsi/fact(machines.node4.target.names[0])/tpg1/acls create fact(machines.$node.initiator.name) add_mapped_luns=true
 
+  - goal: acls
+    when: >-
+      size(machines.node4.target.names) > 0
+      && file('node4', '/etc/target/saveconfig.json').contains('"generate_node_acls": 1')
+    nudge: {ko: targetcli ls에서 tpg1 옆의 표시를 확인합니다., en: Read what targetcli ls shows beside tpg1.}
+    diagnosis:
+      ko: generate_node_acls가 켜져 있으면 ACL이 없는 이니시에이터도 로그인할 수 있습니다.
+      en: With generate_node_acls on, an initiator needs no ACL to log in.
+    command:
+      machine: node4
+      type: |-
+        targetcli iscsi/fact(machines.node4.target.names[0])/tpg1 set attribute generate_node_acls=0
+        targetcli saveconfig
   - goal: disks
     when: &firewall-if "!allows('node4', '192.168.90.110', 3260)"
     nudge: &firewall-look
@@ -190,13 +205,14 @@ hints:
       && machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name)
     nudge: &session {ko: $node에서 iscsiadm -m session -P 1을 실행합니다., en: Run iscsiadm -m session -P 1 on $node.}
     diagnosis:
-      ko: 동작하는 세션이 없습니다. iscsid가 현재 이름을 읽게 한 뒤 타깃을 검색하고 로그인합니다. 끊어진 세션은 다시 연결될 때까지 로그아웃이 오류 32로 실패합니다.
-      en: There is no working session. Have iscsid read the current name, then discover the target and log in. A broken session's logout fails with error 32 until it reconnects.
+      ko: 작동하는 세션이 없으므로, iscsid가 현재 이름을 읽게 한 뒤 로그인합니다.
+      en: No session works, so have iscsid read the current name, and log in.
     command: &login
       machine: $node
-      type: >-
-        for i in {1..30}; do iscsiadm -m node --logout; [ $? = 32 ] || break; sleep 0.3; done;
-        systemctl restart iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login
+      type: |-
+        iscsiadm -m node --logout
+        systemctl restart iscsid
+        iscsiadm -m discovery -t sendtargets -p 192.168.90.140 --login
   - goal: disks
     each: *nodes
     when: machines.$node.initiator.name in machines.node4.target.acls && machines.$node.initiator.sessions.exists(s, s != machines.$node.initiator.name)
@@ -219,12 +235,16 @@ hints:
     diagnosis: {ko: 백스토어의 이름은 바꿀 수 없으므로 새로 추가합니다., en: 'A backstore cannot be renamed, so add new ones.'}
     command:
       machine: node4
-      type: mkdir -p /var/lib/iscsi_disks; for b in nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
+      type: |-
+        mkdir -p /var/lib/iscsi_disks
+        for b in nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
 
   - goal: boot
     when: machines.node4.target.backstores.exists(b, b.path == '')
     nudge: {ko: targetcli ls backstores로 백스토어의 종류를 확인합니다., en: Check the kind of each backstore with targetcli ls backstores.}
-    diagnosis: {ko: 램디스크를 지우고 파일이나 블록 장치로 다시 만듭니다., en: 'Delete the ramdisk, and use a file or a block device instead.'}
+    diagnosis:
+      ko: 램디스크의 데이터는 재부팅하면 사라지므로, 데이터와 함께 삭제하고 파일을 씁니다.
+      en: A ramdisk loses its data at a reboot, so delete it, with its data, and use a file.
     command: {machine: node4, type: "targetcli backstores/ramdisk delete fact(machines.node4.target.backstores.filter(b, b.path == '')[0].name)"}
   - goal: boot
     when: size(machines.node4.target.acls) > 0 && !machines.node4.target.saved
@@ -247,6 +267,29 @@ hints:
       ko: 부팅할 때 iscsi.service가 node.startup이 automatic인 타깃에만 로그인합니다.
       en: At boot, iscsi.service logs in only to targets whose node.startup is automatic.
     command: {machine: $node, type: iscsiadm -m node -o update -n node.startup -v automatic; systemctl enable iscsi}
+
+  - goal: [storage-reboot, reset, weaknesses]
+    each: [node4]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [storage-reboot, reset]
+    nudge: {ko: node4는 부팅할 때 무엇으로 타깃을 복원합니까?, en: What does node4 restore its target from at boot?}
+    diagnosis:
+      ko: 마지막으로 저장한 설정만 돌아오며, 백스토어 파일은 메모리가 아닌 디스크에 있어야 합니다.
+      en: Only the last saved configuration returns, and its files must be on a disk, not in memory.
+    command: {machine: node4, type: targetcli ls}
+  - goal: cut
+    nudge: {ko: 네트워크가 돌아오면 세션은 어떻게 됩니까?, en: What happens to a session when its network returns?}
+    diagnosis:
+      ko: 세션은 같은 이름으로 같은 포털에 다시 로그인하므로, ACL과 방화벽이 여전히 허용해야 합니다.
+      en: It logs in again under the same name, which the ACL and the firewall must still admit.
+    command: {machine: node2, type: iscsiadm -m session -P 1}
 
 exam:
   - id: storage-reboot

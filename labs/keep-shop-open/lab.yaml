@@ -147,9 +147,11 @@ hints:
     diagnosis: &vip-how {ko: 주소는 node1의 연결이 아니라 쇼핑몰 그룹의 리소스가 맡아야 합니다., en: "The address belongs in a resource of the shop's group, not in node1's connection."}
     command: &create-vip
       machine: node1
-      type: >-
-        nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli connection up eth0;
-        pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) && sleep 10
+      type: |-
+        nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24
+        nmcli connection up eth0
+        pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) &&
+        sleep 10
   - goal: open
     when: >-
       size(resources('IPaddr2|IPaddr ip=192.168.90.200')) == 0 &&
@@ -163,19 +165,20 @@ hints:
     diagnosis: {ko: 쇼핑몰의 그룹에 웹 서버가 없습니다., en: The shop's group has no web server.}
     command:
       machine: node1
-      type: >-
-        systemctl disable --now httpd;
-        pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s
-        --group fact(resource('IPaddr2 ip=192.168.90.200').parents[0]) && sleep 10
+      type: |-
+        systemctl disable --now httpd
+        pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group fact(resource('IPaddr2 ip=192.168.90.200').parents[0]) &&
+        sleep 10
   - goal: open
     when: size(resources('postgresql|pgsql')) == 0 && size(resources('Filesystem')) > 0 && size(resources('apache|httpd')) > 0
     nudge: &who-starts-db {ko: 데이터베이스는 누가 시작합니까?, en: Who starts the database?}
     diagnosis: &db-how {ko: PostgreSQL도 리소스로 만들어 같은 그룹의 웹 서버 앞에 넣습니다., en: 'Make PostgreSQL a resource too, in the same group and before the web server.'}
     command: &create-db
       machine: node1
-      type: >-
-        systemctl disable --now postgresql;
-        pcs resource create db systemd:postgresql op monitor interval=10s --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) && sleep 20
+      type: |-
+        systemctl disable --now postgresql
+        pcs resource create db systemd:postgresql op monitor interval=10s --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) &&
+        sleep 20
   - goal: open
     when: size(resources('Filesystem')) == 0 && follows('apache|httpd', 'drbd') && resources('drbd').exists(r, r.promoted == ['node2'])
     nudge: {ko: 쇼핑몰은 미러를 따라갑니다. 미러는 어디에서 승격되었습니까?, en: The shop follows the mirror. Where is that promoted?}
@@ -243,9 +246,10 @@ hints:
     diagnosis: {ko: Apache를 systemd에서 떼어 내고 모니터가 있는 리소스로 만듭니다., en: 'Take Apache away from systemd, and make it a resource with a monitor.'}
     command:
       machine: node1
-      type: >-
-        systemctl disable --now httpd; pcs resource create web systemd:httpd op monitor interval=10s
-        --group fact((resources('postgresql|IPaddr2').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) && sleep 10
+      type: |-
+        systemctl disable --now httpd
+        pcs resource create web systemd:httpd op monitor interval=10s --group fact((resources('postgresql|IPaddr2').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) &&
+        sleep 10
   - goal: web-crash
     when: "size(resources('apache|httpd')) > 0 && !operations('apache|httpd').exists(op, op.name == 'monitor' && seconds(op.interval) <= 60)"
     nudge: {ko: 클러스터는 웹 서버를 얼마나 자주 검사합니까?, en: How often does the cluster check the web server?}
@@ -282,10 +286,10 @@ hints:
     diagnosis: {ko: systemd 리소스는 유닛이 활성 상태인지만 봅니다. apache 에이전트는 페이지를 직접 요청합니다., en: A systemd resource checks only that its unit is active. The apache agent asks for a page.}
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs resource delete resource(httpd) &&
-        pcs resource create resource(httpd) apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s
-        --group fact((resource('httpd').parents + ['shop'])[0]) && sleep 10
+        pcs resource create resource(httpd) apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group fact((resource('httpd').parents + ['shop'])[0]) &&
+        sleep 10
   - goal: web-hang
     when: size(resources('heartbeat:apache')) > 0 && operations('heartbeat:apache').exists(op, op.name == 'monitor' && seconds(op.interval) + seconds(op.timeout) > 50)
     nudge: {ko: 멈춘 서버를 알아채기까지 얼마나 걸립니까?, en: How long does it take to notice a hung server?}
@@ -307,20 +311,26 @@ hints:
     diagnosis: {ko: 이전 주 서버는 잠금 파일 때문에 합류하지 못합니다. 지금의 주 서버에서 다시 복사합니다. 이전 데이터는 다른 이름으로 남겨 둡니다., en: 'Its lock file keeps a former primary out. Copy the present primary afresh, and keep the old data under another name.'}
     command:
       machine: $node
-      type: >-
+      type: |-
         su - postgres -c 'pg_basebackup -h fact(parameter('pgsql', 'master_ip')) -D fresh && mv data data.$(date +%s) && mv fresh data && rm tmp/PGSQL.lock' &&
-        pcs resource cleanup resource(pgsql) && sleep 30
+        pcs resource cleanup resource(pgsql) &&
+        sleep 30
   - goal: db-crash
     when: parameter('pgsql', 'rep_mode') == 'async'
     nudge: {ko: "주문은 대기 서버에 도착하기 전에 확정됩니까, 도착한 뒤에 확정됩니까?", en: Is an order confirmed before the standby has it or after?}
     diagnosis: {ko: 동기 복제에서는 대기 서버가 받았거나 승격에서 제외될 때까지 주문이 기다립니다. 바꾸려면 대기 서버부터 중지합니다., en: 'With synchronous replication, an order waits until the standby has it or is barred from promotion. To switch, stop the standby first.'}
     command:
       machine: node1
-      type: >-
-        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 20;
-        pcs resource disable fact(resource('pgsql').parents[0]); sleep 30;
-        pcs resource update resource(pgsql) rep_mode=sync; pcs resource enable fact(resource('pgsql').parents[0]); sleep 30;
-        pcs node unstandby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 30
+      type: |-
+        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1')
+        sleep 20
+        pcs resource disable fact(resource('pgsql').parents[0])
+        sleep 30
+        pcs resource update resource(pgsql) rep_mode=sync
+        pcs resource enable fact(resource('pgsql').parents[0])
+        sleep 30
+        pcs node unstandby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1')
+        sleep 30
   - goal: db-crash
     when: resources('pgsql').exists(r, 'rep_mode' in r.parameters)
     nudge: &standby-ready {ko: 대기 서버가 넘겨받을 준비가 되었습니까?, en: Is the standby ready to take over?}
@@ -362,14 +372,22 @@ hints:
       resources('apache|httpd').exists(r, r.parents == [])
     nudge: *one-node
     diagnosis: &one-group {ko: 둘을 한 그룹에 넣어 함께 옮겨 다니게 합니다., en: 'Put both into one group, so that they move together.'}
-    command: {machine: node1, type: "pcs resource group add fact((resources('postgresql|pgsql').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) resource(apache|httpd) && sleep 20"}
+    command:
+      machine: node1
+      type: |-
+        pcs resource group add fact((resources('postgresql|pgsql').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) resource(apache|httpd) &&
+        sleep 20
   - goal: power-cut
     when: >-
       size(resources('Filesystem')) == 0 && !resources('pgsql').exists(r, 'rep_mode' in r.parameters) &&
       resources('apache|httpd').exists(web, resources('postgresql|pgsql').exists(db, db.parents != web.parents))
     nudge: *one-node
     diagnosis: *one-group
-    command: {machine: node1, type: "pcs resource group add fact(resource('apache|httpd').parents[0]) resource(postgresql|pgsql) --before resource(apache|httpd) && sleep 20"}
+    command:
+      machine: node1
+      type: |-
+        pcs resource group add fact(resource('apache|httpd').parents[0]) resource(postgresql|pgsql) --before resource(apache|httpd) &&
+        sleep 20
   - goal: power-cut
     when: size(resources('IPaddr2|IPaddr ip=192.168.90.200')) == 0
     nudge: {ko: 다른 머신이 넘겨받아야 합니다. 그 머신에는 주소와 주문이 필요합니다., en: Another machine must take over. It will need the address and the orders.}
@@ -386,7 +404,11 @@ hints:
       !follows(r.id, 'Filesystem|drbd|pgsql'))
     nudge: {ko: 주소는 웹 서버를 따라갑니까?, en: Does the address follow the web server?}
     diagnosis: {ko: 둘을 묶지 않으면 서로 다른 노드에서 시작될 수 있습니다., en: 'Unless they are tied together, they may start on different nodes.'}
-    command: {machine: node1, type: "pcs constraint colocation add resource(IPaddr2 ip=192.168.90.200) with fact((resource('apache|httpd').parents + [resource('apache|httpd').id])[0]) && sleep 10"}
+    command:
+      machine: node1
+      type: |-
+        pcs constraint colocation add resource(IPaddr2 ip=192.168.90.200) with fact((resource('apache|httpd').parents + [resource('apache|httpd').id])[0]) &&
+        sleep 10
   - goal: power-cut
     when: size(machines.node1.cluster.nodes) == 1 && !machines.node2.cluster.configured
     nudge: {ko: 클러스터에 넘겨받을 노드가 있습니까?, en: Does the cluster have a node that can take over?}
@@ -401,9 +423,10 @@ hints:
     diagnosis: {ko: $node의 방화벽에서 미러의 포트를 영구적으로 엽니다., en: Open the mirror's port permanently in the firewall of $node.}
     command:
       machine: $node
-      type: >-
+      type: |-
         firewall-cmd --permanent --add-port=fact(['7788', '7789', '7790', '7791'].filter(port, files('$node', '/etc/drbd.d').contains(':' + port))[0])/tcp &&
-        firewall-cmd --reload && sleep 15
+        firewall-cmd --reload &&
+        sleep 15
   - goal: power-cut
     each: *all
     when: >-
@@ -434,7 +457,7 @@ hints:
     diagnosis: &with-promoted {ko: 그룹을 승격된 인스턴스에 묶고 승격이 끝난 뒤에 시작하게 합니다., en: 'Tie the group to the promoted instance, and start it after the promotion.'}
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs constraint colocation add fact(resource('apache|httpd').parents[0]) with Promoted fact(resource('pgsql').parents[0]) &&
         pcs constraint order promote fact(resource('pgsql').parents[0]) then start fact(resource('apache|httpd').parents[0])
   - goal: power-cut
@@ -450,7 +473,7 @@ hints:
     diagnosis: *with-promoted
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs constraint colocation add fact(resource('Filesystem').parents[0]) with Promoted fact(resource('drbd').parents[0]) &&
         pcs constraint order promote fact(resource('drbd').parents[0]) then start fact(resource('Filesystem').parents[0])
   - goal: power-cut
@@ -466,14 +489,16 @@ hints:
       en: If the new disk is empty, format it, and copy the orders while the shop is stopped. From then on, the cluster mounts it before the database.
     command:
       machine: node1
-      type: >-
-        disk=$(drbdadm sh-dev fact(parameter('drbd', 'drbd_resource')));
-        blkid $disk || mkfs.xfs $disk;
-        mount $disk /mnt && pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
-        { test -e /mnt/PG_VERSION || cp -a /var/lib/pgsql/data/. /mnt/; } && umount /mnt &&
+      type: |-
+        disk=$(drbdadm sh-dev fact(parameter('drbd', 'drbd_resource')))
+        blkid $disk || mkfs.xfs $disk
+        mount $disk /mnt &&
+        pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
+        { test -e /mnt/PG_VERSION || cp -a /var/lib/pgsql/data/. /mnt/; } &&
+        umount /mnt &&
         pcs resource create fs Filesystem device=$disk directory=/var/lib/pgsql/data fstype=xfs --group fact(resource('apache|httpd').parents[0]) --before resource(postgresql|pgsql) &&
         pcs constraint colocation add fact(resource('apache|httpd').parents[0]) with Promoted fact(resource('drbd').parents[0]) &&
-        pcs constraint order promote fact(resource('drbd').parents[0]) then start fact(resource('apache|httpd').parents[0]);
+        pcs constraint order promote fact(resource('drbd').parents[0]) then start fact(resource('apache|httpd').parents[0])
         pcs resource enable fact(resource('apache|httpd').parents[0]) --wait
   - goal: power-cut
     when: cib('node1', "//primitive[@type='drbd']")
@@ -499,9 +524,9 @@ hints:
     diagnosis: {ko: 타깃에 로그인합니다. 타깃의 ACL에 이 이니시에이터가 있어야 합니다., en: Log in to the target. Its ACL must have this initiator.}
     command:
       machine: $node
-      type: >-
-        iscsiadm -m discovery -t sendtargets --login -p
-        fact(size(resources('iSCSITarget')) > 0 ? parameter('iSCSITarget', 'portals') : machines.node3.target.names != [] ? '192.168.90.13' : '192.168.90.14') && sleep 2
+      type: |-
+        iscsiadm -m discovery -t sendtargets --login -p fact(size(resources('iSCSITarget')) > 0 ? parameter('iSCSITarget', 'portals') : machines.node3.target.names != [] ? '192.168.90.13' : '192.168.90.14') &&
+        sleep 2
   - goal: power-cut
     when: >-
       size(machines.node1.initiator.disks) == 1 && size(machines.node1.drbd.options) == 0 && machines.node1.sbd.disks == [] &&
@@ -510,11 +535,13 @@ hints:
     diagnosis: *move-how
     command:
       machine: node1
-      type: >-
-        disk=$(ls /dev/disk/by-path/*-lun-? | head -1);
-        blkid $disk || mkfs.xfs $disk;
-        mount $disk /mnt && pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
-        { test -e /mnt/PG_VERSION || cp -a /var/lib/pgsql/data/. /mnt/; } && umount /mnt &&
+      type: |-
+        disk=$(ls /dev/disk/by-path/*-lun-? | head -1)
+        blkid $disk || mkfs.xfs $disk
+        mount $disk /mnt &&
+        pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
+        { test -e /mnt/PG_VERSION || cp -a /var/lib/pgsql/data/. /mnt/; } &&
+        umount /mnt &&
         pcs resource create fs Filesystem device=$disk directory=/var/lib/pgsql/data fstype=xfs --group fact(resource('apache|httpd').parents[0]) --before resource(postgresql|pgsql) &&
         pcs resource enable fact(resource('apache|httpd').parents[0]) --wait
   - goal: power-cut
@@ -526,10 +553,16 @@ hints:
     diagnosis: {ko: "타깃에도 두 번째 머신과 미러가 필요합니다. 주문을 node1로 되가져오고, 쇼핑몰이 다시 열리면 타깃을 지웁니다. 그런 다음 미러 위에 다시 만듭니다.", en: "The target needs a second machine and a mirror. Take the orders back to node1, and erase the target once the shop is open again. Then rebuild it on a mirror."}
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
-        mount fact(parameter('Filesystem', 'device')) /mnt && mv /var/lib/pgsql/data /var/lib/pgsql/data.old && cp -a /mnt /var/lib/pgsql/data && umount /mnt &&
-        pcs resource delete resource(Filesystem) && pcs resource enable fact(resource('apache|httpd').parents[0]) && sleep 30 && curl -f 192.168.90.200 &&
+        mount fact(parameter('Filesystem', 'device')) /mnt &&
+        mv /var/lib/pgsql/data /var/lib/pgsql/data.old &&
+        cp -a /mnt /var/lib/pgsql/data &&
+        umount /mnt &&
+        pcs resource delete resource(Filesystem) &&
+        pcs resource enable fact(resource('apache|httpd').parents[0]) &&
+        sleep 30 &&
+        curl -f 192.168.90.200 &&
         for n in node1 node2; do ssh $n 'iscsiadm -m node --logout; iscsiadm -m node -o delete'; done &&
         ssh fact(machines.node3.target.names != [] ? 'node3' : 'node4') 'targetcli clearconfig confirm=true; systemctl disable target; wipefs -a /dev/sdb'
   - goal: power-cut
@@ -578,12 +611,16 @@ hints:
     diagnosis: {ko: $node의 빈 디스크를 예비 네트워크로 미러링합니다., en: Mirror the empty disk of $node over the spare network.}
     command:
       machine: $node
-      type: >-
-        printf '%s\n' 'resource r0 {' '  device /dev/drbd0;' '  disk /dev/sdb;' '  meta-disk internal;'
-        fact('$node' == 'node1'
-        ? "'  on node1 { address 10.1.0.11:7788; }' '  on node2 { address 10.1.0.12:7788; }'"
-        : "'  on node3 { address 10.1.0.13:7788; }' '  on node4 { address 10.1.0.14:7788; }'")
-        '}' > /etc/drbd.d/r0.res
+      type: |-
+        cat > /etc/drbd.d/r0.res <<EOF
+        resource r0 {
+          device /dev/drbd0;
+          disk /dev/sdb;
+          meta-disk internal;
+          on $node { address fact('$node' == 'node1' ? '10.1.0.11' : '10.1.0.13'):7788; }
+          on fact('$node' == 'node1' ? 'node2' : 'node4') { address fact('$node' == 'node1' ? '10.1.0.12' : '10.1.0.14'):7788; }
+        }
+        EOF
   - goal: power-cut
     each: *all
     when: files('$node', '/etc/drbd.d').matches('(?m)^\\s*resource\\s') && size(machines.$node.drbd.options) == 0 && size(resources('drbd')) == 0
@@ -608,7 +645,12 @@ hints:
     when: machines.node3.drbd.replicating != [] && !machines.node3.cluster.configured
     nudge: {ko: 타깃도 페일오버해야 합니다., en: The target must fail over too.}
     diagnosis: {ko: node3과 node4로 스토리지 클러스터를 따로 만듭니다. 펜싱은 다음 장애에서 추가합니다., en: Give node3 and node4 a cluster of their own. Its fencing comes with the next disaster.}
-    command: {machine: node3, type: pcs cluster setup san node3 node4 --enable --start --wait=120 && pcs property set stonith-enabled=false && pcs resource defaults update resource-stickiness=100}
+    command:
+      machine: node3
+      type: |-
+        pcs cluster setup san node3 node4 --enable --start --wait=120 &&
+        pcs property set stonith-enabled=false &&
+        pcs resource defaults update resource-stickiness=100
   - goal: power-cut
     each: *all
     when: machines.$node.drbd.replicating != [] && machines.$node.mounted != [] && size(resources('drbd')) == 0
@@ -622,9 +664,9 @@ hints:
     diagnosis: {ko: 미러를 승격 가능한 클론으로 만들어 클러스터에 맡깁니다., en: Hand the mirror to the cluster as a promotable clone.}
     command:
       machine: $node
-      type: >-
-        pcs resource create mirror ocf:linbit:drbd drbd_resource=fact(machines.$node.drbd.replicating[0])
-        op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable notify=true && sleep 20
+      type: |-
+        pcs resource create mirror ocf:linbit:drbd drbd_resource=fact(machines.$node.drbd.replicating[0]) op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable notify=true &&
+        sleep 20
 
   # The SAN's cluster exports its mirror.
   - goal: power-cut
@@ -645,13 +687,13 @@ hints:
     diagnosis: {ko: "타깃, LUN, 주소 순서의 그룹을 만듭니다. 주소가 마지막이어야 이니시에이터가 오류 없이 기다립니다.", en: 'Make a group of target, LUN and address. With the address last, initiators wait instead of getting errors.'}
     command:
       machine: node3
-      type: >-
-        pcs resource create target iSCSITarget iqn=iqn.2026-01.com.example:shop portals=192.168.90.201:3260
-        allowed_initiators='fact(machines.node1.initiator.name) fact(machines.node2.initiator.name)' --group san &&
+      type: |-
+        pcs resource create target iSCSITarget iqn=iqn.2026-01.com.example:shop portals=192.168.90.201:3260 allowed_initiators='fact(machines.node1.initiator.name) fact(machines.node2.initiator.name)' --group san &&
         pcs constraint colocation add san with Promoted fact(resource('drbd').parents[0]) &&
         pcs constraint order promote fact(resource('drbd').parents[0]) then start san &&
         pcs resource create lun iSCSILogicalUnit target_iqn=iqn.2026-01.com.example:shop lun=0 path=$(drbdadm sh-dev all) --group san &&
-        pcs resource create portal IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group san && sleep 20
+        pcs resource create portal IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group san &&
+        sleep 20
 
   # Nothing is begun.
   - goal: power-cut
@@ -676,14 +718,23 @@ hints:
     diagnosis: {ko: 지금은 localhost뿐입니다. 끊긴 연결을 빨리 알아채도록 타임아웃도 줄입니다., en: 'Only on localhost. Shorten its timeouts too, so that it soon notices a broken link.'}
     command:
       machine: node1
-      type: >-
-        printf "listen_addresses = '*'\nwal_keep_size = 160\nwal_sender_timeout = 10s\nwal_receiver_timeout = 10s\n" >> /var/lib/pgsql/data/postgresql.conf;
+      type: |-
+        cat >> /var/lib/pgsql/data/postgresql.conf <<EOF
+        listen_addresses = '*'
+        wal_keep_size = 160
+        wal_sender_timeout = 10s
+        wal_receiver_timeout = 10s
+        EOF
         pcs resource restart resource(postgresql|pgsql)
   - goal: power-cut
     when: "!file('node1', '/var/lib/pgsql/data/pg_hba.conf').contains('10.1.0.0/')"
     nudge: {ko: 복제는 어느 네트워크로 합니까?, en: Which network will carry the replication?}
     diagnosis: {ko: 예비 네트워크를 허용합니다. trust는 그 네트워크의 누구나 데이터베이스를 복사하게 하므로 운영 환경에서는 암호를 씁니다., en: 'Admit the spare network. trust lets anyone there copy the database, so in production use a password.'}
-    command: {machine: node1, type: "echo 'host replication postgres 10.1.0.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; su - postgres -c 'pg_ctl reload -D /var/lib/pgsql/data'"}
+    command:
+      machine: node1
+      type: |-
+        echo 'host replication postgres 10.1.0.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf
+        su - postgres -c 'pg_ctl reload -D /var/lib/pgsql/data'
   - goal: power-cut
     when: file('node2', '/var/lib/pgsql/data/PG_VERSION') == ''
     nudge: {ko: 대기 서버는 주 서버의 사본으로 시작합니다., en: A standby begins as a copy of the primary.}
@@ -695,13 +746,15 @@ hints:
     diagnosis: {ko: 데이터베이스를 승격 가능한 pgsql 클론으로 바꾸고 그룹을 주 서버에 묶습니다. 대기 서버가 접속할 가상 IP도 하나 필요합니다., en: 'Replace the database by a promotable pgsql clone, and tie the group to the primary. The standby needs a virtual IP at which it finds the primary.'}
     command:
       machine: node1
-      type: >-
-        pcs resource disable fact(resource('apache|httpd').parents[0]) --wait && pcs resource delete resource(postgresql|pgsql) &&
+      type: |-
+        pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
+        pcs resource delete resource(postgresql|pgsql) &&
         pcs resource create source IPaddr2 ip=10.1.0.201 cidr_netmask=24 --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) &&
-        pcs resource create resource(postgresql|pgsql) pgsql rep_mode=sync node_list='node1 node2' master_ip=10.1.0.201
-        op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true &&
-        pcs constraint colocation add fact(resource('apache|httpd').parents[0]) with Promoted resource(postgresql|pgsql)-clone && pcs constraint order promote resource(postgresql|pgsql)-clone then start fact(resource('apache|httpd').parents[0]) &&
-        pcs resource enable fact(resource('apache|httpd').parents[0]) && sleep 40
+        pcs resource create resource(postgresql|pgsql) pgsql rep_mode=sync node_list='node1 node2' master_ip=10.1.0.201 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true &&
+        pcs constraint colocation add fact(resource('apache|httpd').parents[0]) with Promoted resource(postgresql|pgsql)-clone &&
+        pcs constraint order promote resource(postgresql|pgsql)-clone then start fact(resource('apache|httpd').parents[0]) &&
+        pcs resource enable fact(resource('apache|httpd').parents[0]) &&
+        sleep 40
   - {goal: power-cut, nudge: *replay, diagnosis: *by-hand, command: *status}
 
   - goal: freeze
@@ -721,7 +774,11 @@ hints:
       resource(d.id).agent.endsWith('fence_ipmilan') && !('lanplus' in resource(d.id).parameters))
     nudge: {ko: $node의 펜스 장치는 시작되었습니까? 이 BMC는 어느 IPMI 버전을 씁니까?, en: Has the fence device of $node started? Which version of IPMI does its BMC speak?}
     diagnosis: {ko: IPMI 2.0에는 lanplus=1이 필요합니다., en: IPMI 2.0 needs lanplus=1.}
-    command: {machine: $node, type: "pcs stonith update fact(fenceDevices('$node').filter(d, d.ip.startsWith('10.0.0.1'))[0].id) lanplus=1 && pcs resource cleanup"}
+    command:
+      machine: $node
+      type: |-
+        pcs stonith update fact(fenceDevices('$node').filter(d, d.ip.startsWith('10.0.0.1'))[0].id) lanplus=1 &&
+        pcs resource cleanup
   - goal: freeze
     each: *first
     when: >-
@@ -750,12 +807,21 @@ hints:
     each: *all
     when: machines.$node.drbd.options.exists(r, ['fencing', 'fence-peer', 'quorum'].all(name, !(name in machines.$node.drbd.options[r])))
     nudge: &stale-idea {ko: 복제가 끊기면 한쪽 사본이 뒤처집니다. 클러스터는 그것을 압니까?, en: 'Once replication is cut, one copy falls behind. Does the cluster know?'}
-    diagnosis: {ko: DRBD의 펜싱 정책은 뒤처진 사본의 승격을 금지한 뒤에야 쓰기를 계속합니다. $node에는 이 정책이 없습니다., en: "DRBD's fencing policy bans that copy from promotion before writes go on. $node has no such policy."}
+    diagnosis:
+      ko: $node에는 뒤처진 사본의 승격을 막는 정책이 없으며, 이 명령은 global_common.conf를 새로 씁니다.
+      en: $node has no policy that bars that copy from promotion; this rewrites global_common.conf.
     command:
       machine: $node
-      type: >-
-        grep -q 'net *{' /etc/drbd.d/*.res || sed -i 's|^ *resource [^{]*{|&\n  net { }|' /etc/drbd.d/*.res;
-        sed -i 's|net *{|& fencing resource-and-stonith;|; s|^ *resource [^{]*{|&\n  handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }|' /etc/drbd.d/*.res &&
+      type: |-
+        cat > /etc/drbd.d/global_common.conf <<EOF
+        common {
+          net { fencing resource-and-stonith; }
+          handlers {
+            fence-peer /usr/lib/drbd/crm-fence-peer.9.sh;
+            unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh;
+          }
+        }
+        EOF
         drbdadm adjust all
   - goal: stale-copy
     when: machines.node1.initiator.disks != [] && size(resources('iSCSITarget')) > 0 && resources('Filesystem').exists(r, !('failure-timeout' in r.meta))
@@ -810,7 +876,7 @@ hints:
     diagnosis: {ko: "첫 번째 레벨에는 BMC만 두고, 두 번째 레벨에서 두 콘센트를 함께 끕니다.", en: 'The first level has the BMC alone, and the second switches both outlets together.'}
     command:
       machine: $node
-      type: >-
+      type: |-
         pcs stonith level clear target $node &&
         pcs stonith level add 1 $node fact(fenceDevices('$node').filter(d, !(d.ip in ['10.0.0.21', '10.0.0.22']))[0].id) &&
         pcs stonith level add 2 $node fact(fenceDevices('$node').filter(d, d.ip == '10.0.0.21')[0].id) fact(fenceDevices('$node').filter(d, d.ip == '10.0.0.22')[0].id)
@@ -826,8 +892,9 @@ hints:
     diagnosis: {ko: 고객 네트워크에 두 번째 Corosync 링크를 추가합니다., en: Add a second Corosync link on the customers' network.}
     command:
       machine: $node
-      type: >-
-        pcs cluster link add fact('$node' == 'node1' ? 'node1=192.168.90.11 node2=192.168.90.12' : 'node3=192.168.90.13 node4=192.168.90.14') && sleep 5
+      type: |-
+        pcs cluster link add fact('$node' == 'node1' ? 'node1=192.168.90.11 node2=192.168.90.12' : 'node3=192.168.90.13 node4=192.168.90.14') &&
+        sleep 5
   - goal: cut-cable
     when: machines.node1.cluster.links.exists(a, a.startsWith('10.1.')) && size(resources('ping|ethmonitor')) == 0
     nudge: {ko: 고객 쪽 케이블이 끊겨도 클러스터는 멀쩡합니다. 누가 알아챕니까?, en: The cluster is fine when a node loses the customers' cable. Who notices?}
@@ -837,7 +904,11 @@ hints:
     when: size(resources('pacemaker:ping')) > 0 && !cib('node1', '//rsc_location/rule[not(starts-with(@id, "drbd"))]')
     nudge: {ko: ping 리소스는 노드 속성을 기록할 뿐입니다. 쇼핑몰은 무엇이 옮깁니까?, en: A ping resource only records a node attribute. What moves the shop?}
     diagnosis: {ko: 게이트웨이에 닿지 않는 노드에서는 규칙으로 쇼핑몰을 금지합니다., en: A rule bans the shop from a node that cannot reach the gateway.}
-    command: {machine: node1, type: "pcs constraint location fact(resource('apache|httpd').parents[0]) rule score=-INFINITY pingd lt 1 or not_defined pingd && sleep 10"}
+    command:
+      machine: node1
+      type: |-
+        pcs constraint location fact(resource('apache|httpd').parents[0]) rule score=-INFINITY pingd lt 1 or not_defined pingd &&
+        sleep 10
   - goal: cut-cable
     nudge: {ko: 타일을 눌러 장애를 다시 봅니다. 그 네트워크로 무엇이 오갑니까?, en: Press the tile to watch it again. What travels over that network?}
     diagnosis: {ko: 하트비트와 스토리지가 예비 네트워크 하나에만 의존하면 안 됩니다. 두 번째 링크나 경로를 추가합니다., en: Neither heartbeats nor storage may depend on the spare network alone. Give them a second link or path.}

@@ -94,12 +94,35 @@ hints:
       || file('$node', '/etc/keepalived/keepalived.conf').matches('vrrp_strict|weight')
     nudge: &log {ko: $node에서 keepalived -t와 journalctl -u keepalived를 확인합니다., en: 'On $node, run keepalived -t and read journalctl -u keepalived.'}
     diagnosis: &settings
-      ko: 두 노드의 인스턴스는 virtual_router_id와 주소가 같고, HAProxy를 추적해야 합니다. 가중치는 우선순위의 차이보다 커야 하며, vrrp_strict는 가상 IP로 오는 패킷을 버립니다.
-      en: Both instances need the same virtual_router_id and address, and must track HAProxy. A weight must exceed the gap between the priorities, and vrrp_strict drops packets for the virtual IP.
+      ko: 두 노드에 같은 virtual_router_id와 HAProxy 추적이 필요하며, 이 명령은 설정을 새로 씁니다.
+      en: Both nodes need one virtual_router_id and must track HAProxy; this rewrites the configuration.
     command: &configure
       machine: $node
-      type: >-
-        printf 'global_defs {\nscript_user root\nenable_script_security\n}\nvrrp_script haproxy {\nscript "/usr/bin/systemctl is-active haproxy"\ninterval 2\n}\nvrrp_instance web {\ninterface eth1\nvirtual_router_id 51\npriority fact('$node' == 'node1' ? '150' : '100')\nvirtual_ipaddress {\n192.168.90.200/24\n}\ntrack_script {\nhaproxy\n}\n}\n' > /etc/keepalived/keepalived.conf; systemctl enable keepalived; systemctl restart keepalived; sleep 10
+      type: |-
+        cat > /etc/keepalived/keepalived.conf <<EOF
+        global_defs {
+            script_user root
+            enable_script_security
+        }
+        vrrp_script haproxy {
+            script "/usr/bin/systemctl is-active haproxy"
+            interval 2
+        }
+        vrrp_instance web {
+            interface eth1
+            virtual_router_id 51
+            priority fact('$node' == 'node1' ? '150' : '100')
+            virtual_ipaddress {
+                192.168.90.200/24
+            }
+            track_script {
+                haproxy
+            }
+        }
+        EOF
+        systemctl enable keepalived
+        systemctl restart keepalived
+        sleep 10
   - goal: elect
     each: [node1, node2]
     when: &closed "!files('$node', '/etc/firewalld/zones').matches('vrrp|112')"
@@ -112,16 +135,78 @@ hints:
     nudge: {ko: 백업은 마스터가 살아 있다는 것을 어떻게 압니까?, en: How does the backup know that the master is alive?}
     diagnosis: {ko: 광고를 받지 못하는 백업은 마스터가 됩니다., en: A backup that gets no advertisements becomes master.}
     command: {machine: $node, type: iptables -I INPUT -p vrrp -j DROP; sleep 10}
-  - {goal: serve, each: [node1, node2], when: *misconfigured, nudge: *log, diagnosis: *settings, command: *configure}
+  - goal: serve
+    each: [node1, node2]
+    when: >-
+      !machines.$node.units.keepalived.active
+      || !file('$node', '/etc/keepalived/keepalived.conf').matches('virtual_router_id +51')
+      || !file('$node', '/etc/keepalived/keepalived.conf').contains('track_script')
+      || file('$node', '/etc/keepalived/keepalived.conf').matches('vrrp_strict|weight')
+    nudge:
+      ko: $node에서 keepalived -t와 journalctl -u keepalived를 확인합니다.
+      en: On $node, run keepalived -t and read journalctl -u keepalived.
+    diagnosis:
+      ko: 두 노드에 같은 virtual_router_id와 HAProxy 추적이 필요하며, 이 명령은 설정을 새로 씁니다.
+      en: Both nodes need one virtual_router_id and must track HAProxy; this rewrites the configuration.
+    command:
+      machine: $node
+      type: |-
+        cat > /etc/keepalived/keepalived.conf <<EOF
+        global_defs {
+            script_user root
+            enable_script_security
+        }
+        vrrp_script haproxy {
+            script "/usr/bin/systemctl is-active haproxy"
+            interval 2
+        }
+        vrrp_instance web {
+            interface eth1
+            virtual_router_id 51
+            priority fact('$node' == 'node1' ? '150' : '100')
+            virtual_ipaddress {
+                192.168.90.200/24
+            }
+            track_script {
+                haproxy
+            }
+        }
+        EOF
+        systemctl enable keepalived
+        systemctl restart keepalived
+        sleep 10
   - {goal: serve, each: [node1, node2], when: *closed, nudge: *rules, diagnosis: *protocol, command: *open}
   - goal: serve
     nudge: {ko: 두 노드에서 iptables -S와 firewall-cmd --list-all을 확인합니다., en: Read iptables -S and firewall-cmd --list-all on both nodes.}
-    diagnosis: {ko: 광고가 아직 전달되지 않습니다. 끊은 링크와 방화벽 규칙을 되돌립니다., en: Advertisements still don't arrive. Undo any cut link or firewall rule.}
+    diagnosis:
+      ko: 두 노드가 서로의 광고를 받아야 하며, 이 명령은 iptables 규칙을 모두 지웁니다.
+      en: Each node must hear the other's advertisements; this clears all iptables rules.
     command: {machine: node1, type: iptables -F; firewall-cmd --reload; ssh node2 'iptables -F; firewall-cmd --reload'; sleep 5}
   - goal: choose
     nudge: {ko: 클라이언트가 보낸 것을 저장하는 서비스는 무엇입니까?, en: Which of them stores what clients send?}
     diagnosis: {ko: 두 데이터베이스가 각자 받은 쓰기는 저절로 합쳐지지 않습니다., en: Nothing merges the writes that two databases have each accepted.}
     command: {machine: node1, type: lab answer choose database}
+
+  - goal: [node1, boot-node1, power-cut]
+    each: [node1, node2]
+    when: >-
+      !(file('$node', '/etc/sysctl.conf') + files('$node', '/etc/sysctl.d')).contains('ip_nonlocal_bind')
+      && file('$node', '/proc/sys/net/ipv4/ip_nonlocal_bind').startsWith('1')
+    nudge: {ko: $node의 /etc/sysctl.d를 확인합니다., en: Check /etc/sysctl.d on $node.}
+    diagnosis: {ko: ip_nonlocal_bind가 파일에 없어 재부팅하면 꺼집니다., en: "ip_nonlocal_bind is in no file, so a reboot turns it off."}
+    command: {machine: $node, type: echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf}
+  - goal: [node1, boot-node1, power-cut]
+    each: [node1, node2]
+    when: machines.$node.units.keepalived.active && !machines.$node.units.keepalived.enabled
+    nudge: {ko: $node에서 systemctl is-enabled keepalived 출력을 확인합니다., en: Check systemctl is-enabled keepalived on $node.}
+    diagnosis: {ko: keepalived가 지금은 실행 중이지만 부팅할 때는 시작되지 않습니다., en: "keepalived runs now, but doesn't start at boot."}
+    command: {machine: $node, type: systemctl enable keepalived}
+  - goal: [node1, boot-node1, power-cut]
+    nudge: {ko: 두 노드 모두 재부팅한 뒤에도 마스터가 될 수 있습니까?, en: Can either node be master after a reboot?}
+    diagnosis:
+      ko: sysctl 설정과 VRRP 방화벽 규칙이 영구적이고, 두 서비스가 enable되어 있어야 합니다.
+      en: The sysctl setting and the VRRP rule must be permanent, and both services enabled.
+    command: {machine: node2, type: firewall-cmd --permanent --list-all; cat /etc/keepalived/keepalived.conf}
 
 promises:
   - id: node1

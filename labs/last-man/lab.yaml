@@ -120,6 +120,39 @@ hints:
     diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
+  - goal: one-by-one
+    when: file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*last_man_standing_window:\s*([3-9]\d{4}|\d{6})')
+    nudge: {ko: pcs quorum config 출력을 확인합니다., en: Check pcs quorum config.}
+    diagnosis:
+      ko: last_man_standing_window가 길어서 표를 다시 계산하기 전에 다음 노드가 죽습니다.
+      en: last_man_standing_window is so long that the next node fails before the votes are recalculated.
+    command:
+      machine: node1
+      type: |-
+        pcs cluster stop --all
+        pcs quorum update last_man_standing_window=10000
+        pcs cluster start --all --wait=120
+  - goal: weaknesses
+    when: >-
+      'last_man_standing' in machines.node1.cluster.quorumOptions
+      && !('wait_for_all' in machines.node1.cluster.quorumOptions)
+    nudge: {ko: pcs quorum config 출력을 확인합니다., en: Check pcs quorum config.}
+    diagnosis:
+      ko: wait_for_all이 없으면 돌아온 노드들이 따로 과반을 이룰 수 있습니다.
+      en: Without wait_for_all, returning nodes can form a majority of their own.
+    command:
+      machine: node1
+      type: |-
+        pcs cluster stop --all
+        pcs quorum update wait_for_all=1
+        pcs cluster start --all --wait=120
+  - goal: [one-by-one, at-once, any-node]
+    nudge: {ko: 노드가 빠질 때마다 Expected votes는 어떻게 바뀝니까?, en: How do the expected votes change as nodes fail?}
+    diagnosis:
+      ko: 쿼럼이 남아 있을 때만 잠시 뒤에 줄어들며, 노드마다 한 표여야 합니다.
+      en: They fall after a short wait and only while quorum lasts, with one vote for each node.
+    command: {machine: node1, type: pcs quorum status}
+
 exam:
   - id: one-by-one
     title: {ko: 'node4, node3, node2의 전원이 차례로 꺼집니다.', en: 'node4, node3 and node2 lose power, one at a time.'}

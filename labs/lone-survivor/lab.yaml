@@ -107,19 +107,26 @@ hints:
     nudge: {ko: host에서 virsh list를 실행합니다., en: Run virsh list on host.}
     diagnosis: {ko: 펜스 장치가 못 한 일을 직접 해야 합니다. node1의 전원을 차단합니다., en: 'Do by hand what the fence device could not: cut the power of node1.'}
     command: {machine: host, type: virsh destroy node1}
+  - goal: [takeover, unblocked]
+    when: machines.node1.running && size(machines.node2.cluster.members) < 2
+    nudge: {ko: node1은 정말 꺼져 있습니까?, en: Is node1 really off?}
+    diagnosis:
+      ko: node1이 켜져 있으므로, 클러스터에 알리기 전에 전원부터 끕니다.
+      en: node1 is running, so cut its power before you tell the cluster anything.
+    command: {machine: host, type: virsh destroy node1}
   - goal: takeover
-    when: reached('off') && machines.node2.cluster.quorate
+    when: "!machines.node1.running && machines.node2.cluster.quorate"
     nudge: &unclean {ko: node2의 pcs status에서 node1의 상태를 확인합니다., en: Check the state of node1 in pcs status on node2.}
     diagnosis: &confirm
-      ko: node1이 UNCLEAN인 동안에는 아무것도 복구되지 않습니다. 전원을 직접 껐으므로 클러스터에 그 사실을 알립니다.
-      en: Nothing is recovered while node1 is UNCLEAN. You have cut its power, so tell the cluster.
+      ko: node1이 UNCLEAN인 동안에는 복구되지 않으므로, 꺼져 있다고 클러스터에 알립니다.
+      en: Nothing is recovered while node1 is UNCLEAN, so tell the cluster that it is off.
     command: &confirm-it {machine: node2, type: pcs stonith confirm node1 --force && sleep 5}
   - goal: takeover
-    when: reached('off')
+    when: "!machines.node1.running"
     nudge: &flags {ko: node2에서 corosync-quorumtool의 Flags를 확인합니다., en: Check the flags in corosync-quorumtool on node2.}
     diagnosis: &unblock
-      ko: wait_for_all 때문에 node2는 node1을 한 번 만나기 전에는 쿼럼을 얻지 못합니다. node1이 꺼져 있으므로 이번만 기다림을 취소합니다.
-      en: Because of wait_for_all, node2 has no quorum until it has seen node1 once. node1 is off, so cancel the wait this time.
+      ko: wait_for_all 때문에 혼자 시작한 노드는 기다리는데, node1이 꺼져 있으므로 이번에는 대기를 취소합니다.
+      en: wait_for_all makes a lone node wait, but node1 is off, so cancel the wait this time.
     command: &unblock-it {machine: node2, type: pcs quorum unblock --force && sleep 5}
   - goal: takeover
     nudge: {ko: node1이 정말 꺼져 있습니까?, en: Is node1 really off?}
@@ -134,8 +141,45 @@ hints:
     nudge: {ko: node2의 재부팅이 아직 남아 있습니다., en: The reboot of node2 is still due.}
     diagnosis: {ko: 클러스터는 부팅할 때 자동으로 시작됩니다., en: The cluster starts at boot.}
     command: {machine: node2, type: reboot}
-  - {goal: unblocked, when: machines.node2.cluster.quorate, nudge: *unclean, diagnosis: *confirm, command: *confirm-it}
-  - {goal: unblocked, nudge: *flags, diagnosis: *unblock, command: *unblock-it}
+  - goal: unblocked
+    when: "!machines.node1.running && machines.node2.cluster.quorate"
+    nudge: {ko: node2의 pcs status에서 node1의 상태를 확인합니다., en: Check the state of node1 in pcs status on node2.}
+    diagnosis:
+      ko: node1이 UNCLEAN인 동안에는 복구되지 않으므로, 꺼져 있다고 클러스터에 알립니다.
+      en: Nothing is recovered while node1 is UNCLEAN, so tell the cluster that it is off.
+    command: {machine: node2, type: pcs stonith confirm node1 --force && sleep 5}
+  - goal: unblocked
+    when: "!machines.node1.running"
+    nudge: {ko: node2에서 corosync-quorumtool의 Flags를 확인합니다., en: Check the flags in corosync-quorumtool on node2.}
+    diagnosis:
+      ko: wait_for_all 때문에 혼자 시작한 노드는 기다리는데, node1이 꺼져 있으므로 이번에는 대기를 취소합니다.
+      en: wait_for_all makes a lone node wait, but node1 is off, so cancel the wait this time.
+    command: {machine: node2, type: pcs quorum unblock --force && sleep 5}
+
+  - goal: once
+    nudge: {ko: node1의 전원을 끄기 전에 펜싱을 확인해 주었습니까?, en: Did you confirm the fencing before you cut node1's power?}
+    diagnosis:
+      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
+      en: Once this goal is broken, only going back to before that moment restores it.
+    command: {machine: node2, type: pcs status}
+  - goal: safe
+    nudge: {ko: "펜싱이나 쿼럼, wait_for_all을 끈 적이 있습니까?", en: "Have you turned off fencing, quorum or wait_for_all?"}
+    diagnosis:
+      ko: 셋 모두 계속 켜져 있어야 하므로, 끄기 전으로 되돌립니다.
+      en: All three must stay on throughout, so go back to before that change.
+    command: {machine: node2, type: pcs property; pcs quorum config}
+  - goal: alone
+    nudge: {ko: 혼자 부팅한 node1은 쿼럼을 갖습니까?, en: Does node1 have quorum when it boots alone?}
+    diagnosis:
+      ko: node1의 corosync.conf에 two_node가 있고 wait_for_all이 꺼져 있지 않아야 기다립니다.
+      en: It waits only if its corosync.conf has two_node, and wait_for_all isn't off.
+    command: {machine: node2, type: pcs quorum config}
+  - goal: reunited
+    nudge: {ko: 네트워크가 돌아오면 node1은 스스로 합류합니까?, en: Does node1 rejoin by itself once the network is back?}
+    diagnosis:
+      ko: node1이 클러스터 구성에 남아 있고, 펜스 장치도 그대로 있어야 합니다.
+      en: node1 must still be in the cluster's configuration, and the fence device too.
+    command: {machine: node2, type: pcs status; pcs stonith config}
 
 exam:
   - id: alone

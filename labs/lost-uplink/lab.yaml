@@ -64,8 +64,8 @@ hints:
     when: size(resources('ocf:pacemaker:ping')) == 0
     nudge: {ko: pcs resource describe ocf:pacemaker:ping을 읽어 봅니다., en: 'Read pcs resource describe ocf:pacemaker:ping.'}
     diagnosis:
-      ko: ping 에이전트는 응답한 호스트 수에 multiplier를 곱해 노드 속성 pingd에 기록합니다. 모든 노드에서 실행되도록 클론으로 만듭니다.
-      en: The ping agent writes the number of hosts that answer, times multiplier, into the node attribute pingd. Clone it, so that every node runs it.
+      ko: 모든 노드에서 ping 리소스의 클론이 응답 결과를 노드 속성 pingd에 기록해야 합니다.
+      en: A cloned ping resource must record each node's result in the attribute pingd.
     command:
       machine: node1
       type: pcs resource create gateway ocf:pacemaker:ping host_list=192.168.90.1 multiplier=1000 dampen=15s op monitor interval=10s clone
@@ -92,13 +92,13 @@ hints:
     when: cib('node1', "//rsc_location/rule[starts-with(@score, '-')]")
     nudge: {ko: 게이트웨이가 응답하지 않을 때 두 노드의 점수를 따져 봅니다., en: Work out the scores of both nodes while the gateway is silent.}
     diagnosis:
-      ko: 점수가 음수인 노드에서는 리소스가 실행되지 않습니다. 연결이 끊긴 노드를 금지하는 대신 연결된 노드에 점수를 줍니다.
-      en: A resource never runs on a node with a negative score. Reward the connected node instead of banning the other.
+      ko: 점수가 음수인 노드에서는 실행되지 않으므로, 위치 규칙을 지우고 연결된 노드에 점수를 줍니다.
+      en: A negative score rules a node out, so replace the location rules by one that rewards a connection.
     command: &replace-rule
       machine: node1
-      type: >-
-        cibadmin --delete-all --force --xpath '//rsc_location[rule]';
-        pcs resource update resource(ocf:pacemaker:ping) name= multiplier=1000;
+      type: |-
+        cibadmin --delete-all --force --xpath '//rsc_location[rule]'
+        pcs resource update resource(ocf:pacemaker:ping) name= multiplier=1000
         pcs constraint location web rule score-attribute=pingd defined pingd
   - goal: follow
     when: >-
@@ -114,8 +114,8 @@ hints:
       && !cib('node1', "//primitive[@type='ping']//nvpair[@name='multiplier' and @value > 200]")
     nudge: {ko: crm_simulate -Ls로 두 노드에서 vip의 점수를 비교합니다., en: Compare the scores of vip on both nodes with crm_simulate -Ls.}
     diagnosis:
-      ko: web의 스티키니스는 리소스 두 개를 합쳐 200입니다. pingd가 이보다 커야 옮겨집니다.
-      en: The two resources of web have a stickiness of 200 together. pingd must be larger to move them.
+      ko: pingd가 web의 stickiness 합인 200보다 커야 그룹이 옮겨 갑니다.
+      en: pingd must exceed 200, the stickiness of web, to move it.
     command: {machine: node1, type: 'pcs resource update resource(ocf:pacemaker:ping) multiplier=1000'}
   - goal: follow
     when: "!cib('node1', '//rsc_location/rule')"
@@ -128,6 +128,30 @@ hints:
     nudge: {ko: pcs constraint의 규칙과 crm_mon -1A의 속성 이름을 비교합니다., en: Compare the rule in pcs constraint with the attributes in crm_mon -1A.}
     diagnosis: {ko: 규칙은 ping 리소스가 기록하는 속성을 읽어야 합니다. 규칙을 다시 만듭니다., en: The rule must read the attribute that the ping resource writes. Create it again.}
     command: *replace-rule
+
+  - goal: [upstream, cable, weaknesses]
+    when: >-
+      size(resources('ocf:pacemaker:ping')) > 0 && !operations('ocf:pacemaker:ping').exists(op, op.name == 'monitor'
+      && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && !('start-delay' in op))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 게이트웨이는 monitor가 실행될 때만 확인하므로, 지연 없이 자주 실행되어야 합니다.
+      en: The gateway is pinged only by the monitor, so that must run often and without a delay.
+    command: {machine: node1, type: pcs resource update resource(ocf:pacemaker:ping) op monitor interval=10s timeout=60s}
+  - goal: [upstream, gateway, cable]
+    nudge:
+      ko: 한 노드나 두 노드가 게이트웨이를 잃으면 web의 점수는 얼마입니까?
+      en: What does web score when one node loses the gateway, or both?
+    diagnosis:
+      ko: 연결된 노드가 stickiness보다 크게 앞서야 하고, 어느 노드도 음수가 되면 안 됩니다.
+      en: A connected node must lead by more than the stickiness, and no score may be negative.
+    command: {machine: node1, type: crm_simulate -sL}
+  - goal: fencing
+    nudge: {ko: 어느 장치가 어느 노드를 펜싱합니까?, en: Which device fences which node?}
+    diagnosis:
+      ko: 노드마다 활성화된 장치가 있어야 하고, 그 장치의 주소와 계정, 노드 이름이 맞아야 합니다.
+      en: Every node needs an enabled device with the right address, login and node name.
+    command: {machine: node1, type: pcs stonith config}
 
 exam:
   - id: upstream

@@ -106,14 +106,28 @@ goals:
 # A goal without a fitting hint gets that of an earlier one. The diagnosis covers wrong devices, types and failed starts.
 hints:
   - goal: identity
+    when: >-
+      has(lvm('node3').vgs.ha_lvm_vg_sdc) && !(lvm('node3').systemId in ['', machines.node3.hostname])
+      && lvm('node3').vgs.ha_lvm_vg_sdc.systemId == lvm('node3').systemId
+    nudge: {ko: node3에서 vgs -o+systemid 출력을 확인합니다., en: Check vgs -o+systemid on node3.}
+    diagnosis:
+      ko: VG의 소유자가 호스트 이름이 아니므로, 노드의 ID를 바꾸기 전에 그룹을 중지하고 소유자부터 바꿉니다.
+      en: The VG's owner isn't a host name, so stop the group and change that before the nodes' IDs.
+    command:
+      machine: node3
+      type: |-
+        pcs resource disable ha_sdc_group --wait
+        vgchange -an ha_lvm_vg_sdc
+        vgchange -y --systemid node3.example.com ha_lvm_vg_sdc
+  - goal: identity
     each: [node1, node2, node3]
     when: lvm('$node').systemId != machines.$node.hostname
     nudge:
       ko: "$node에서 lvm systemid는 무엇을 출력합니까?"
       en: "What does lvm systemid print on $node?"
     diagnosis:
-      ko: "lvm.conf는 노드마다 따로 있습니다. 줄 앞의 #도 지워야 합니다."
-      en: "Each node has its own lvm.conf. The # before the line has to go too."
+      ko: $node의 lvm.conf에 주석이 아닌 system_id_source = "uname" 줄이 필요합니다.
+      en: 'lvm.conf on $node needs system_id_source = "uname", without a # before it.'
     command:
       machine: $node
       type: >-
@@ -136,22 +150,20 @@ hints:
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').vgs.ha_lvm_vg_sdc.luns) < size(lvm('node3').vgs.ha_lvm_vg_sdc.pvs)
     nudge: {ko: node3에서 pvs를 봅니다., en: Look at pvs on node3.}
     diagnosis:
-      ko: "VG를 로컬 디스크에 만들었습니다. 지우고 공유 디스크에 다시 만듭니다."
-      en: "The VG was made on a local disk. Remove it, and make it again on a shared one."
+      ko: VG에 로컬 디스크가 있으므로, 데이터와 함께 삭제하고 공유 디스크에 다시 만듭니다.
+      en: The VG has a local disk, so remove it, with its data, and use a shared one.
     command: {machine: node3, type: vgremove -y ha_lvm_vg_sdc}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.systemId == '' && lvm('node3').systemId != ''
     nudge: *vgs
-    diagnosis:
-      ko: "lvm.conf를 고치기 전에 만든 VG에는 시스템 ID가 없습니다."
-      en: "A VG that was made before lvm.conf was edited has no system ID."
+    diagnosis: {ko: VG에 시스템 ID가 없어 어느 노드든 활성화할 수 있습니다., en: "The VG has no system ID, so any node can activate it."}
     command: {machine: node3, type: vgchange --systemid $(uname -n) ha_lvm_vg_sdc}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').vgs.ha_lvm_vg_sdc.lvs) == 0
     nudge: *vgs
     diagnosis:
-      ko: "논리 볼륨이 없습니다. 메타데이터도 자리를 차지하므로 -L 2G는 들어가지 않습니다."
-      en: "There is no logical volume. -L 2G doesn't fit, because the metadata needs space too."
+      ko: 논리 볼륨이 없으며, -l 100%FREE로 남은 공간을 모두 쓸 수 있습니다.
+      en: There is no logical volume yet, and -l 100%FREE gives it all the space.
     command: {machine: node3, type: lvcreate -l 100%FREE -n ha_lvm_lv_sdc ha_lvm_vg_sdc}
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.free > 0
@@ -164,22 +176,36 @@ hints:
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && !has(lvm('$node').vgs.ha_lvm_vg_sdc) && machines.$node.cluster.configured
     nudge: {ko: $node에서 lsblk와 vgs --foreign을 봅니다., en: Look at lsblk and vgs --foreign on $node.}
     diagnosis:
-      ko: "커널은 예전 파티션 테이블을 기억합니다. devices 파일이 있으면 LVM은 거기에 적힌 장치만 봅니다."
-      en: "Its kernel remembers the old partition table. And where there is a devices file, LVM looks only at what that lists."
+      ko: $node에서 파티션 테이블을 다시 읽고, 디스크를 LVM 장치 파일에 추가해야 합니다.
+      en: $node must reread the partition table, and have the disk in its LVM devices file.
     command: {machine: $node, type: partprobe; vgimportdevices --foreign ha_lvm_vg_sdc}
 
+  - goal: group
+    when: cib('node1', "//clone/group[@id='ha_sdc_group']")
+    nudge: {ko: pcs status 출력을 확인합니다., en: Check pcs status.}
+    diagnosis:
+      ko: 클론은 모든 노드에서 동시에 실행되지만, 이 볼륨은 한 노드만 쓸 수 있습니다.
+      en: A clone runs on all nodes at once, but only one may use this volume.
+    command:
+      machine: node3
+      type: |-
+        pcs resource unclone ha_sdc_group
+        pcs resource cleanup
   - goal: group
     when: >-
       'ha_lvm_vg_sdc' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_sdc'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
       && size(resources('Filesystem for~ha_sdc_group')) == 0
     nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
-    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    diagnosis: &type-why
+      ko: 파일 시스템이 XFS가 아니며, 포맷하면 파일이 지워지므로 복사해 두었다가 복원합니다.
+      en: The file system isn't XFS, and formatting erases it, so copy its files away and back.
     command:
       machine: node3
-      type: >-
-        vgchange -ay ha_lvm_vg_sdc;
-        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc; copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+      type: |-
+        vgchange -ay ha_lvm_vg_sdc
+        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc
+        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved/. /mnt && umount /mnt
   - goal: group
     when: >-
       'ha_lvm_vg_sdc' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_sdc'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -188,23 +214,26 @@ hints:
     diagnosis: *type-why
     command:
       machine: runs(LVM-activate for~ha_sdc_group)
-      type: >-
-        pcs resource disable resource(Filesystem for~ha_sdc_group) --wait=120 &&
-        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
-        pcs resource update resource(Filesystem for~ha_sdc_group) fstype=xfs; pcs resource enable resource(Filesystem for~ha_sdc_group) --wait=120
+      type: |-
+        pcs resource disable resource(Filesystem for~ha_sdc_group) --wait=120
+        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc
+        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved/. /mnt && umount /mnt
+        pcs resource update resource(Filesystem for~ha_sdc_group) fstype=xfs
+        pcs resource enable resource(Filesystem for~ha_sdc_group) --wait=120
   - goal: group
     when: >-
       has(lvm('node3').vgs.ha_lvm_vg_sdc) && has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
       && lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.filesystem == '' && size(resources('ha_sdc_group')) > 0
     nudge: &status {ko: pcs status를 봅니다., en: Look at pcs status.}
     diagnosis:
-      ko: "파일 시스템이 없는 볼륨을 클러스터에 넘겼습니다. 리소스를 지우고 VG를 node3으로 되찾습니다."
-      en: "The cluster was given a volume without a file system. Remove the resources, and take the VG back to node3."
+      ko: 볼륨에 파일 시스템이 없으므로, 리소스를 삭제하고 VG를 node3으로 가져옵니다.
+      en: The volume has no file system, so delete the resources and take the VG back to node3.
     command:
       machine: node3
-      type: >-
-        pcs resource delete ha_sdc_group; vgchange --systemid $(uname -n) --config 'local/extra_system_ids=["node1.example.com","node2.example.com","node4.example.com"]' ha_lvm_vg_sdc
+      type: |-
+        pcs resource delete ha_sdc_group
+        vgchange --systemid $(uname -n) --config 'local/extra_system_ids=["node1.example.com","node2.example.com","node4.example.com"]' ha_lvm_vg_sdc
   - goal: group
     when: >-
       has(lvm('node3').vgs.ha_lvm_vg_sdc) && has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
@@ -240,7 +269,16 @@ hints:
       en: "A group starts in its order: in ha_sdc_group the volume must come before the mount."
     command:
       machine: node3
-      type: pcs resource group add ha_sdc_group resource(LVM-activate for~ha_sdc_group); pcs resource group add ha_sdc_group resource(Filesystem for~ha_sdc_group) --after resource(LVM-activate for~ha_sdc_group)
+      type: |-
+        pcs resource group add ha_sdc_group resource(LVM-activate for~ha_sdc_group)
+        pcs resource group add ha_sdc_group resource(Filesystem for~ha_sdc_group) --after resource(LVM-activate for~ha_sdc_group)
+  - goal: group
+    when: >-
+      cib('node1', "//group[@id='ha_sdc_group']/meta_attributes/nvpair[@name='target-role'][@value='Stopped']")
+      && ['node1', 'node2', 'node3'].all(n, lvm(n).systemId == machines[n].hostname)
+    nudge: {ko: pcs status에서 disabled를 찾습니다., en: Look for "disabled" in pcs status.}
+    diagnosis: {ko: 그룹이 비활성화되어 있습니다., en: The group is disabled.}
+    command: {machine: node3, type: pcs resource enable ha_sdc_group}
   - goal: group
     when: size(resources('ha_sdc_group')) > 0 && preference('node3', 'ha_sdc_group') <= 0
     nudge: {ko: pcs constraint를 봅니다., en: Look at pcs constraint.}
@@ -251,6 +289,70 @@ hints:
     nudge: {ko: node3에서 df -h /ha_sdc와 lvs를 비교합니다., en: Compare df -h /ha_sdc with lvs on node3.}
     diagnosis: {ko: 볼륨을 늘려도 파일 시스템은 저절로 커지지 않습니다., en: A file system doesn't grow with its volume.}
     command: {machine: node3, type: xfs_growfs /ha_sdc}
+
+  - goal: fencing
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node3, type: pcs property set stonith-enabled=true}
+  - goal: fencing
+    when: machines.node3.cluster.dc != '' && size(resources('stonith')) == 0
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: 펜스 장치가 없으므로 장애가 난 노드의 리소스를 복구할 수 없습니다.
+      en: There is no fence device, so nothing can be recovered from a failed node.
+    command:
+      machine: node3
+      type: pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='node1.example.com:node1;node2.example.com:node2;node3.example.com:node3'
+  - goal: fencing
+    nudge: {ko: 어느 장치가 어느 노드를 펜싱합니까?, en: Which device fences which node?}
+    diagnosis:
+      ko: 노드마다 활성화된 장치가 있어야 하고, 그 장치의 주소와 계정, 노드 이름이 맞아야 합니다.
+      en: Every node needs an enabled device with the right address, login and node name.
+    command: {machine: node3, type: pcs stonith config}
+  - goal: [boot, power, weaknesses]
+    each: [node1, node2, node3]
+    when: file('$node', '/etc/fstab').matches(r'(?m)^[^#\n]*\s/ha_sdc\s')
+    nudge: {ko: $node의 /etc/fstab을 읽어 봅니다., en: Read /etc/fstab on $node.}
+    diagnosis: {ko: 클러스터만 마운트해야 하는 볼륨이 fstab에 있습니다., en: fstab lists a volume that only the cluster may mount.}
+    command: {machine: $node, type: sed -i '\|\s/ha_sdc\s|d' /etc/fstab}
+  - goal: [power, weaknesses]
+    each: [LVM-activate for~ha_sdc_group, Filesystem for~ha_sdc_group]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node3, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [power, weaknesses]
+    when: same(option('no-quorum-policy'), 'ignore')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: no-quorum-policy가 ignore이면 쿼럼을 잃은 쪽도 리소스를 실행합니다.
+      en: With no-quorum-policy=ignore, a side without quorum runs resources too.
+    command: {machine: node3, type: pcs property set no-quorum-policy=stop}
+  - goal: [boot, power, weaknesses]
+    each: [node1, node2, node3]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: boot
+    nudge: {ko: 부팅하는 노드에서 볼륨을 활성화할 수 있는 것은 무엇입니까?, en: What can activate the volume on a booting node?}
+    diagnosis:
+      ko: 클러스터만 활성화해야 하므로, vgchange --setautoactivation n으로 자동 활성화를 끕니다.
+      en: Only the cluster may, so autoactivation must be off, as with vgchange --setautoactivation n.
+    command: {machine: node3, type: "vgs --foreign -o+systemid,autoactivation"}
+  - goal: power
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 이전 노드가 펜싱되어야 하고, 새 노드가 재부팅한 뒤에도 VG를 볼 수 있어야 합니다.
+      en: The old node must be fenced, and the new one must see the VG even after a reboot.
+    command: {machine: node1, type: vgs --foreign -o+systemid; pcs stonith status}
 
 exam:
   - id: boot

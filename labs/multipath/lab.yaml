@@ -86,6 +86,25 @@ hints:
     diagnosis: {ko: 활성 볼륨은 새로 고치거나 다시 활성화해야 멀티패스 장치를 씁니다., en: An active volume uses the multipath device only once it is refreshed or activated again.}
     command: {machine: $node, type: lvchange --refresh data/www}
 
+  - goal: [internal, restart, weaknesses]
+    each: [node1, node2, node3]
+    when: >-
+      size(machines.$node.initiator.sessions) > 0
+      && files('$node', '/var/lib/iscsi/nodes/iqn.2023-02.com.example:blocks/192.168.100.140,3260,1').matches(r'(?m)^node\.startup = manual')
+    nudge:
+      ko: $node에서 iscsiadm -m node -o show의 node.startup을 확인합니다.
+      en: Look for node.startup in iscsiadm -m node -o show on $node.
+    diagnosis:
+      ko: node.startup이 manual인 레코드는 부팅할 때 로그인하지 않습니다.
+      en: A record whose node.startup is manual doesn't log in at boot.
+    command: {machine: $node, type: iscsiadm -m node -T iqn.2023-02.com.example:blocks -o update -n node.startup -v automatic}
+  - goal: [internal, restart]
+    nudge: {ko: 재부팅한 뒤에도 모든 노드에 경로가 두 개 있습니까?, en: Does every node still have two paths after a reboot?}
+    diagnosis:
+      ko: 두 포털에 모두 자동으로 로그인하고, 볼륨이 멀티패스 장치 위에 있어야 합니다.
+      en: Both portals need an automatic login, and the volume must be on the multipath device.
+    command: {machine: node1, type: multipath -ll; lsblk}
+
 promises:
   - id: internal
     weight: 3

@@ -101,8 +101,8 @@ hints:
     when: &install-if "!('mysql-server' in machines.$node.packages)"
     nudge: &install-look {ko: $node에서 rpm -q mysql-server를 실행합니다., en: Run rpm -q mysql-server on $node.}
     diagnosis: &install-why
-      ko: 클러스터는 유닛을 시작할 뿐 설치하지 않습니다. 이 패키지는 mariadb-server와 충돌합니다.
-      en: The cluster starts the unit but does not install it. The package conflicts with mariadb-server.
+      ko: 클러스터는 패키지를 설치하지 않으며, --allowerasing은 충돌하는 mariadb-server를 제거합니다.
+      en: The cluster installs nothing, and --allowerasing removes mariadb-server, which conflicts.
     command: &install-fix {machine: $node, type: dnf install -y mysql-server --allowerasing}
   - goal: prepared
     each: [node3]
@@ -123,8 +123,8 @@ hints:
     when: &bind-if "!file('$node', '/etc/my.cnf.d/cluster.cnf').contains('[mysqld]\\nbind-address=192.168.90.210\\n')"
     nudge: &bind-look {ko: $node에서 mysqld --print-defaults를 실행합니다., en: Run mysqld --print-defaults on $node.}
     diagnosis: &bind-why
-      ko: bind-address가 없으면 서버는 노드의 모든 주소에서 접속을 받습니다. 설정 파일은 노드마다 따로 있습니다.
-      en: Without bind-address, the server listens on every address of its node. Each node has its own configuration files.
+      ko: 노드마다 .cnf로 끝나는 파일의 [mysqld] 절에 bind-address가 필요합니다.
+      en: Each node needs bind-address under [mysqld], in a file that ends in .cnf.
     command: &bind-fix {machine: $node, type: "printf '[mysqld]\\nbind-address=192.168.90.210\\n' > /etc/my.cnf.d/cluster.cnf"}
 
   - goal: address
@@ -151,23 +151,27 @@ hints:
     when: >-
       !(preference('node3', 'mysql_vip') + preference('node3', 'mysql_srv') > preference('node2', 'mysql_vip') + preference('node2', 'mysql_srv'))
     nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
-    diagnosis: {ko: 위치 제약 조건이 없으면 클러스터는 리소스가 가장 적은 노드를 고릅니다., en: 'Without a location constraint, the cluster picks the node with the fewest resources.'}
-    command: {machine: node3, type: pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50; pcs constraint location mysql_vip avoids node1.example.com node4.example.com}
+    diagnosis: {ko: node3의 위치 점수가 node2보다 높아야 합니다., en: node3 needs a higher location score than node2.}
+    command:
+      machine: node3
+      type: |-
+        pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50
+        pcs constraint location mysql_vip avoids node1.example.com node4.example.com
 
   - goal: service
     when: size(resources('mysql_srv')) == 0
     nudge: *config
     diagnosis:
-      ko: 유닛 이름은 mysqld입니다. 제약 조건을 만들기 전에 시작하지 않도록 --disabled를 붙입니다.
-      en: The unit is called mysqld. --disabled keeps it from starting before its constraints exist.
+      ko: mysqld 유닛을 리소스로 만들되, 제약 조건을 추가할 때까지 --disabled로 둡니다.
+      en: Make the unit mysqld a resource, and keep it disabled until it has its constraints.
     command: {machine: node3, type: 'pcs resource create mysql_srv systemd:mysqld op monitor interval=30s --disabled'}
   - goal: service
     when: >-
       !(follows('mysql_srv', 'mysql_vip') || follows('mysql_vip', 'mysql_srv'))
     nudge: *constraints
     diagnosis:
-      ko: 순서 제약 조건은 시작 순서만 정합니다. 같은 노드에 두려면 점수가 INFINITY인 코로케이션이 필요합니다.
-      en: An order constraint only says when. Keeping them on one node takes a colocation with the score INFINITY.
+      ko: 두 리소스를 한 노드에 두려면 점수가 INFINITY인 코로케이션이 필요합니다.
+      en: Only a colocation with the score INFINITY keeps the two on one node.
     command: {machine: node3, type: pcs constraint colocation add mysql_srv with mysql_vip score=INFINITY --force}
   - goal: service
     when: cib('node3', "//group/*[@id='mysql_srv']/following-sibling::*[@id='mysql_vip']")
@@ -176,6 +180,18 @@ hints:
       ko: 가상 IP보다 먼저 시작한 서버는 Cannot assign requested address 오류로 종료합니다.
       en: A server that starts before its address exits with "Cannot assign requested address".
     command: {machine: node3, type: "pcs resource group add fact(resource('mysql_srv').parents[0]) mysql_srv --after mysql_vip"}
+  - goal: service
+    when: cib('node3', "//rsc_order[@first='mysql_srv' and @then='mysql_vip' or @then='mysql_srv' and @kind='Optional']")
+    nudge: {ko: pcs constraint order --full 출력을 확인합니다., en: Check pcs constraint order --full.}
+    diagnosis:
+      ko: 순서가 거꾸로이거나 Optional이어서 서버가 주소를 기다리지 않습니다.
+      en: The order is reversed or only Optional, so the server doesn't wait for its address.
+    command:
+      machine: node3
+      type: |-
+        pcs constraint delete fact(cibValue('node3', "//rsc_order[@first='mysql_srv' and @then='mysql_vip' or @then='mysql_srv' and @kind='Optional']", 'id'))
+        pcs constraint order mysql_vip then mysql_srv
+        pcs resource cleanup
   - goal: service
     when: >-
       !cib('node3', "//rsc_order[not(@kind='Optional')][.//@*='mysql_srv'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
@@ -188,7 +204,14 @@ hints:
     diagnosis: {ko: 서버는 시작할 때만 설정 파일을 읽습니다., en: The server reads its configuration only when it starts.}
     command: {machine: node3, type: pcs resource restart mysql_srv}
 
-  - {goal: second, each: [node2], when: *install-if, nudge: *install-look, diagnosis: *install-why, command: *install-fix}
+  - goal: second
+    each: [node2]
+    when: "!('mysql-server' in machines.$node.packages)"
+    nudge: {ko: $node에서 rpm -q mysql-server를 실행합니다., en: Run rpm -q mysql-server on $node.}
+    diagnosis:
+      ko: 클러스터는 패키지를 설치하지 않으며, --allowerasing은 충돌하는 mariadb-server를 제거합니다.
+      en: The cluster installs nothing, and --allowerasing removes mariadb-server, which conflicts.
+    command: {machine: $node, type: dnf install -y mysql-server --allowerasing}
   - {goal: second, each: [node2], when: *firewall-if, nudge: *firewall-look, diagnosis: *firewall-why, command: *firewall-fix}
   - {goal: second, each: [node2], when: *disable-if, nudge: *disable-look, diagnosis: *disable-why, command: *disable-fix}
   - goal: second
@@ -198,7 +221,91 @@ hints:
     nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
     diagnosis: {ko: 실패 기록을 지우기 전에는 그 노드에서 다시 시도하지 않습니다., en: The cluster does not try that node again until you clean up the failure.}
     command: {machine: node3, type: pcs resource cleanup}
-  - {goal: second, each: [node2], when: *bind-if, nudge: *bind-look, diagnosis: *bind-why, command: *bind-fix}
+  - goal: second
+    each: [node2]
+    when: >-
+      !file('$node', '/etc/my.cnf.d/cluster.cnf').contains('[mysqld]\nbind-address=192.168.90.210\n')
+    nudge: {ko: $node에서 mysqld --print-defaults를 실행합니다., en: Run mysqld --print-defaults on $node.}
+    diagnosis:
+      ko: 노드마다 .cnf로 끝나는 파일의 [mysqld] 절에 bind-address가 필요합니다.
+      en: Each node needs bind-address under [mysqld], in a file that ends in .cnf.
+    command: {machine: $node, type: "printf '[mysqld]\\nbind-address=192.168.90.210\\n' > /etc/my.cnf.d/cluster.cnf"}
+
+  - goal: fencing
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node3, type: pcs property set stonith-enabled=true}
+  - goal: fencing
+    when: machines.node3.cluster.dc != '' && size(resources('stonith')) == 0
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: 펜스 장치가 없으므로 장애가 난 노드의 리소스를 복구할 수 없습니다.
+      en: There is no fence device, so nothing can be recovered from a failed node.
+    command:
+      machine: node3
+      type: pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4'
+  - goal: fencing
+    nudge: {ko: 어느 장치가 어느 노드를 펜싱합니까?, en: Which device fences which node?}
+    diagnosis:
+      ko: 노드마다 활성화된 장치가 있어야 하고, 그 장치의 주소와 계정, 노드 이름이 맞아야 합니다.
+      en: Every node needs an enabled device with the right address, login and node name.
+    command: {machine: node3, type: pcs stonith config}
+  - goal: disable
+    when: cib('node3', "//rsc_order[@then='mysql_srv'][@symmetrical='false']")
+    nudge: {ko: pcs constraint order --full 출력을 확인합니다., en: Check pcs constraint order --full.}
+    diagnosis: {ko: symmetrical=false인 순서는 중지할 때 적용되지 않습니다., en: An order with symmetrical=false doesn't apply to stopping.}
+    command:
+      machine: node3
+      type: |-
+        pcs constraint delete fact(cibValue('node3', "//rsc_order[@then='mysql_srv'][@symmetrical='false']", 'id'))
+        pcs constraint order mysql_vip then mysql_srv
+  - goal: [nowhere, power, weaknesses]
+    each: [node1, node4]
+    when: >-
+      size(resources('mysql_vip')) > 0 && !same(option('symmetric-cluster'), 'false')
+      && !('mysql-server' in machines.$node.packages) && preference('$node', 'mysql_vip') >= 0
+    nudge: {ko: 가상 IP는 어느 노드에서 실행될 수 있습니까?, en: On which nodes may the virtual IP run?}
+    diagnosis:
+      ko: $node에는 MySQL이 없는데도 가상 IP를 막는 위치 제약 조건이 없습니다.
+      en: $node has no MySQL, yet no location constraint keeps the virtual IP off it.
+    command: {machine: node3, type: pcs constraint location mysql_vip avoids $node.example.com}
+  - goal: [power, weaknesses]
+    each: [mysql_vip, mysql_srv]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node3, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [power, weaknesses]
+    each: [node1, node2, node3, node4]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: disable
+    nudge: {ko: 주소를 중지하면 무엇이 먼저 중지되어야 합니까?, en: What must stop first when the address is disabled?}
+    diagnosis:
+      ko: 필수 순서 제약 조건은 중지할 때 거꾸로 적용되어 서버를 먼저 중지합니다.
+      en: A mandatory order applies in reverse to stopping, so the server goes first.
+    command: {machine: node3, type: pcs constraint --full}
+  - goal: nowhere
+    nudge: {ko: 가상 IP는 어느 노드에서 실행될 수 있습니까?, en: On which nodes may the virtual IP run?}
+    diagnosis:
+      ko: 선호만으로는 다른 노드를 막지 못하므로, node1과 node4에는 금지가 필요합니다.
+      en: A preference rules no node out, so node1 and node4 need a ban.
+    command: {machine: node3, type: pcs constraint location}
+  - goal: power
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: node2와 node3 모두에 MySQL과 같은 bind-address, 영구 방화벽 규칙이 필요합니다.
+      en: Both node2 and node3 need MySQL, the same bind-address and a permanent firewall rule.
+    command: {machine: node3, type: pcs status --full}
 
 exam:
   - id: disable

@@ -121,7 +121,11 @@ hints:
     when: size(machines.node4.target.backstores) < 4
     nudge: &tree {ko: node4에서 targetcli ls를 실행합니다., en: Run targetcli ls on node4.}
     diagnosis: {ko: 네 번째 백스토어가 없습니다., en: There is no fourth backstore.}
-    command: {machine: node4, type: 'targetcli backstores/fileio create vdo /var/lib/iscsi_disks/vdo.img 2G; targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/vdo'}
+    command:
+      machine: node4
+      type: |-
+        targetcli backstores/fileio create vdo /var/lib/iscsi_disks/vdo.img 2G
+        targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/vdo
   - goal: volume
     when: size(machines.node4.target.backstores.filter(b, b.exported)) < 4
     nudge: *tree
@@ -133,12 +137,12 @@ hints:
     when: machines.node4.target.backstores.exists(b, b.lun >= 3 && b.gib < 2.0)
     nudge: *tree
     diagnosis:
-      ko: 새 백스토어가 너무 작습니다. 기존 파일은 크기가 유지되므로 파일도 함께 지우고 다시 만듭니다. 그 안의 데이터는 사라집니다.
-      en: The new backstore is too small. An existing file keeps its size, so delete the file too before you create it again. Its data will be lost.
+      ko: 새 백스토어가 2 GiB보다 작고 파일의 크기는 그대로 남으므로, 데이터와 함께 파일까지 삭제합니다.
+      en: The new backstore is too small and its file keeps that size, so delete both, with their data.
     command:
       machine: node4
-      type: >-
-        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.lun >= 3 && b.gib < 2.0)[0].name);
+      type: |-
+        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.lun >= 3 && b.gib < 2.0)[0].name)
         rm -f fact(machines.node4.target.backstores.filter(b, b.lun >= 3 && b.gib < 2.0)[0].path)
   - goal: volume
     when: '!machines.node4.target.saved'
@@ -161,7 +165,9 @@ hints:
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_vdo) && lvm('node3').vgs.ha_lvm_vg_vdo.luns.exists(lun, lun < 3)
     nudge: {ko: node3에서 pvs를 실행합니다., en: Run pvs on node3.}
-    diagnosis: {ko: 볼륨 그룹을 기존 디스크에 만들었습니다. 지우고 새 디스크에 다시 만듭니다., en: 'The volume group is on an old disk. Remove it, and create it on the new one.'}
+    diagnosis:
+      ko: 볼륨 그룹이 기존 디스크에 있으므로, 데이터와 함께 삭제하고 새 디스크에 만듭니다.
+      en: The volume group is on an old disk, so remove it, with its data, and use the new one.
     command: {machine: node3, type: vgremove -y ha_lvm_vg_vdo}
   - goal: volume
     each: [node1, node2, node4]
@@ -187,13 +193,16 @@ hints:
       'ha_lvm_vg_vdo' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_vdo'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
       && size(resources('Filesystem for~vdo_group')) == 0
     nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
-    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    diagnosis: &type-why
+      ko: 파일 시스템이 XFS가 아니며, 포맷하면 파일이 지워지므로 복사해 두었다가 복원합니다.
+      en: The file system isn't XFS, and formatting erases it, so copy its files away and back.
     command:
       machine: node3
-      type: >-
-        vgchange -ay ha_lvm_vg_vdo;
-        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo; copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+      type: |-
+        vgchange -ay ha_lvm_vg_vdo
+        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo
+        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt
   - goal: group
     when: >-
       'ha_lvm_vg_vdo' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_vdo'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -202,17 +211,32 @@ hints:
     diagnosis: *type-why
     command:
       machine: runs(LVM-activate for~vdo_group)
-      type: >-
-        pcs resource disable resource(Filesystem for~vdo_group) --wait=120 &&
-        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
-        pcs resource update resource(Filesystem for~vdo_group) fstype=xfs; pcs resource enable resource(Filesystem for~vdo_group) --wait=120
+      type: |-
+        pcs resource disable resource(Filesystem for~vdo_group) --wait=120
+        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo
+        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt
+        pcs resource update resource(Filesystem for~vdo_group) fstype=xfs
+        pcs resource enable resource(Filesystem for~vdo_group) --wait=120
   - goal: group
     each: *nodes
     when: "!('nfs-utils' in machines.$node.packages)"
     nudge: {ko: $node에서 rpm -q nfs-utils를 실행합니다., en: Run rpm -q nfs-utils on $node.}
     diagnosis: {ko: 서비스를 넘겨받을 모든 노드에 패키지가 있어야 합니다., en: Every node that may take over needs the package.}
     command: {machine: $node, type: dnf install -y nfs-utils}
+  - goal: group
+    each: [node1, node2, node3]
+    when: machines.$node.running && machines.$node.units.firewalld.enabled && !machines.$node.units.firewalld.active
+    nudge: {ko: $node에서 systemctl status firewalld 출력을 확인합니다., en: Check systemctl status firewalld on $node.}
+    diagnosis:
+      ko: 중지한 firewalld는 다음 부팅 때 돌아오므로, 켜 둔 채로 NFS를 허용합니다.
+      en: A stopped firewalld returns at the next boot, so keep it running and admit NFS.
+    command:
+      machine: $node
+      type: |-
+        systemctl start firewalld
+        firewall-cmd --permanent --add-service={nfs,mountd,rpc-bind}
+        firewall-cmd --reload
   - goal: group
     each: *nodes
     when: "!['192.168.90.1', '192.168.90.140', '192.168.90.254'].all(client, allows('$node', client, 2049))"
@@ -271,21 +295,26 @@ hints:
       !cib('node1', "//group[@id='vdo_group']/*[@type='LVM-activate']/following-sibling::*[@type='Filesystem']/following-sibling::*[@type='nfsserver']/following-sibling::*[@type='exportfs']/following-sibling::*[@type='IPaddr2']/following-sibling::*[@type='nfsnotify']")
     nudge: *status
     diagnosis:
-      ko: vdo_group의 구성이나 순서가 다릅니다. 가상 IP가 export보다 먼저 시작하면 클라이언트에 Stale file handle 오류가 납니다.
-      en: vdo_group has different members or a different order. If the virtual IP starts before the export, clients get "Stale file handle".
+      ko: vdo_group은 볼륨, 파일 시스템, 서버, 내보내기, 가상 IP, 통지 순서여야 합니다.
+      en: vdo_group needs the order volume, file system, server, export, virtual IP, notification.
     command:
       machine: node3
-      type: >-
-        pcs resource group add vdo_group resource(LVM-activate for~vdo_group); pcs resource group add vdo_group resource(Filesystem for~vdo_group) resource(nfsserver) resource(exportfs) resource(IPaddr2 for~vdo_group) resource(nfsnotify) --after resource(LVM-activate for~vdo_group)
+      type: |-
+        pcs resource group add vdo_group resource(LVM-activate for~vdo_group)
+        pcs resource group add vdo_group resource(Filesystem for~vdo_group) resource(nfsserver) resource(exportfs) resource(IPaddr2 for~vdo_group) resource(nfsnotify) --after resource(LVM-activate for~vdo_group)
   - goal: group
     when: >-
       resources('Filesystem for~vdo_group').exists(fs, resources('exportfs').exists(r, !inside(r.parameters.directory, fs.parameters.directory)
       || !same(fs.parameters.directory, '/nfs-vdo') || size(resources('exportfs directory=/nfs-vdo/export')) == 0))
     nudge: &config {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
     diagnosis:
-      ko: 마운트 지점 /nfs-vdo 아래의 /nfs-vdo/export를 내보내야 합니다. 노드의 로컬 디스크에 쓴 파일은 페일오버할 때 따라가지 않습니다.
-      en: Export /nfs-vdo/export, below the mount point /nfs-vdo. Files on a node's local disk stay behind in a failover.
-    command: {machine: node3, type: pcs resource update resource(Filesystem for~vdo_group) directory=/nfs-vdo; pcs resource update resource(exportfs) directory=/nfs-vdo/export}
+      ko: 파일이 함께 옮겨 가도록 볼륨을 /nfs-vdo에 마운트하고 /nfs-vdo/export를 내보냅니다.
+      en: So that the files move too, mount the volume on /nfs-vdo and export /nfs-vdo/export.
+    command:
+      machine: node3
+      type: |-
+        pcs resource update resource(Filesystem for~vdo_group) directory=/nfs-vdo
+        pcs resource update resource(exportfs) directory=/nfs-vdo/export
   - goal: group
     when: >-
       resources('Filesystem for~vdo_group').exists(fs, resources('nfsserver').exists(r,
@@ -320,29 +349,131 @@ hints:
     # Changing the parameter of the running resource fails with "unimplemented feature".
     command:
       machine: node3
-      type: >-
-        pcs resource disable resource(nfsnotify) --wait=60; pcs resource update resource(nfsnotify) source_host=192.168.90.250;
+      type: |-
+        pcs resource disable resource(nfsnotify) --wait=60
+        pcs resource update resource(nfsnotify) source_host=192.168.90.250
         pcs resource enable resource(nfsnotify) --wait=60
 
   - goal: client
     when: size(resources('exportfs')) > 0 && size(resources('exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash fsid=0')) == 0
     nudge: {ko: node3에서 exportfs -v를 실행합니다., en: Run exportfs -v on node3.}
     diagnosis:
-      ko: export 설정이 본문과 다릅니다. 기본값은 읽기 전용이고 root를 nobody로 취급하며, /로 마운트하려면 fsid=0이어야 합니다.
-      en: The export differs from the one in the text. By default it is read-only and maps root to nobody, and mounting it as / needs fsid=0.
-    command: {machine: node3, type: 'pcs resource update resource(exportfs) clientspec=192.168.90.0/24 options=rw,sync,no_root_squash fsid=0'}
+      ko: 내보내기에는 과제의 clientspec과 options, 그리고 fsid=0이 필요합니다.
+      en: The export needs the task's clientspec and options, and fsid=0.
+    command:
+      machine: node3
+      type: |-
+        pcs resource update resource(exportfs) clientspec=192.168.90.0/24 options=rw,sync,no_root_squash fsid=0
+        crm_resource --wait
   - goal: client
     when: runs('IPaddr2 ip=192.168.90.250') != '' && !file('node4', '/proc/mounts').contains(' /mnt/vdo ')
     nudge: &mounts {ko: node4에서 findmnt /mnt/vdo를 실행합니다., en: Run findmnt /mnt/vdo on node4.}
     diagnosis: {ko: /mnt/vdo에 마운트된 것이 없습니다., en: Nothing is mounted on /mnt/vdo.}
     command: {machine: node4, type: 'mkdir -p /mnt/vdo; mount 192.168.90.250:/ /mnt/vdo'}
   - goal: client
+    when: >-
+      runs('IPaddr2 ip=192.168.90.250') != ''
+      && !file('node4', '/proc/mounts').matches(' /mnt/vdo nfs.*[ ,]addr=192.168.90.250')
+    nudge: {ko: node4에서 findmnt /mnt/vdo 출력을 확인합니다., en: Check findmnt /mnt/vdo on node4.}
+    diagnosis:
+      ko: 가상 IP에서 마운트해야 서버가 옮겨 갈 때 따라갈 수 있습니다.
+      en: Only a mount from the virtual IP follows the server when it moves.
+    command: {machine: node4, type: umount -l /mnt/vdo; mount 192.168.90.250:/ /mnt/vdo}
+  - goal: client
     when: runs('IPaddr2 ip=192.168.90.250') != ''
     nudge: *mounts
     diagnosis:
-      ko: 가상 IP로 다시 마운트합니다. 노드의 주소로 한 마운트는 서버를 따라가지 못하고, export를 바꾸기 전에 한 마운트는 더 이상 유효하지 않습니다.
-      en: Mount it again from the virtual IP. A mount from a node's own address cannot follow the server, and one from before a change of the export is stale.
+      ko: 내보내기가 바뀌기 전에 만든 마운트는 더 이상 유효하지 않을 수 있으므로, 다시 마운트합니다.
+      en: A mount from before the export last changed can be stale, so mount it again.
     command: {machine: node4, type: 'umount -l /mnt/vdo; mount 192.168.90.250:/ /mnt/vdo'}
+
+  - goal: fencing
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node3, type: pcs property set stonith-enabled=true}
+  - goal: fencing
+    when: machines.node3.cluster.dc != '' && size(resources('stonith')) == 0
+    nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: 펜스 장치가 없으므로 장애가 난 노드의 리소스를 복구할 수 없습니다.
+      en: There is no fence device, so nothing can be recovered from a failed node.
+    command:
+      machine: node3
+      type: pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map='node1.example.com:node1;node2.example.com:node2;node3.example.com:node3'
+  - goal: fencing
+    nudge: {ko: 어느 장치가 어느 노드를 펜싱합니까?, en: Which device fences which node?}
+    diagnosis:
+      ko: 노드마다 활성화된 장치가 있어야 하고, 그 장치의 주소와 계정, 노드 이름이 맞아야 합니다.
+      en: Every node needs an enabled device with the right address, login and node name.
+    command: {machine: node3, type: pcs stonith config}
+  - goal: [standby, reboot, power, weaknesses]
+    when: parameter('exportfs', 'options').matches('(^|,)async')
+    nudge: {ko: node3에서 exportfs -v 출력을 확인합니다., en: Check exportfs -v on node3.}
+    diagnosis:
+      ko: async이면 서버가 디스크에 쓰기 전에 쓰기를 확정하므로, 장애가 나면 데이터를 잃습니다.
+      en: With async, the server confirms writes before they are on the disk, so a crash loses them.
+    command:
+      machine: node3
+      type: |-
+        pcs resource update resource(exportfs) options=rw,sync,no_root_squash
+        crm_resource --wait
+  - goal: [standby, reboot, power]
+    when: file('node4', '/proc/mounts').matches(r' /mnt/vdo nfs\S* \S*\bsoft')
+    nudge: {ko: node4에서 findmnt /mnt/vdo 출력을 확인합니다., en: Check findmnt /mnt/vdo on node4.}
+    diagnosis:
+      ko: soft 마운트는 페일오버를 기다리지 않고 오류를 낼 수 있습니다.
+      en: A soft mount can give an error instead of waiting for the failover.
+    command: {machine: node4, type: umount /mnt/vdo; mount -o hard 192.168.90.250:/ /mnt/vdo}
+  - goal: standby
+    when: >-
+      size(resources('vdo_group')) > 0 && preference('node3', 'vdo_group') < 1000000
+      && ['node1', 'node2'].exists(n, preference('node3', 'vdo_group') - preference(n, 'vdo_group') <= sum(resources('vdo_group').map(r, score(meta(r.id, 'resource-stickiness')))))
+    nudge:
+      ko: node3의 위치 점수를 여섯 리소스의 stickiness 합과 비교합니다.
+      en: Compare node3's location score with the stickiness of all six resources.
+    diagnosis:
+      ko: node3의 점수가 그 합보다 크지 않아 그룹이 돌아오지 않습니다.
+      en: node3's lead doesn't outweigh that sum, so the group doesn't fail back.
+    command: {machine: node3, type: pcs constraint location vdo_group prefers node3.example.com=INFINITY}
+  - goal: [reboot, power, weaknesses]
+    each: [node1, node2, node3]
+    when: file('$node', '/etc/fstab').matches(r'(?m)^[^#\n]*\s/nfs-vdo\s')
+    nudge: {ko: $node의 /etc/fstab을 읽어 봅니다., en: Read /etc/fstab on $node.}
+    diagnosis: {ko: 클러스터만 마운트해야 하는 볼륨이 fstab에 있습니다., en: fstab lists a volume that only the cluster may mount.}
+    command: {machine: $node, type: sed -i '\|\s/nfs-vdo\s|d' /etc/fstab}
+  - goal: [power, weaknesses]
+    each: [LVM-activate for~vdo_group, Filesystem for~vdo_group, nfsserver, exportfs, IPaddr2 for~vdo_group, nfsnotify]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node3, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [reboot, power, weaknesses]
+    each: [node1, node2, node3]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: [standby, power]
+    nudge:
+      ko: 서버가 옮겨 간 뒤에도 클라이언트가 계속 쓰려면 무엇이 같아야 합니까?
+      en: What must stay the same for a client to go on writing after a move?
+    diagnosis:
+      ko: 주소와 fsid, 파일, NFS 상태 디렉터리가 모두 그룹과 함께 옮겨 가야 합니다.
+      en: The address, the fsid, the files and the NFS state directory must all move with the group.
+    command: {machine: node3, type: pcs resource config vdo_group}
+  - goal: reboot
+    nudge: {ko: node3이 부팅할 때 무엇이 스스로 시작됩니까?, en: What starts by itself when node3 boots?}
+    diagnosis:
+      ko: 클러스터와 iSCSI 로그인은 시작되어야 하지만, NFS 서버와 마운트는 그러면 안 됩니다.
+      en: The cluster and the iSCSI login must, but neither the NFS server nor the mount may.
+    command: {machine: node3, type: systemctl is-enabled pacemaker iscsi nfs-server; cat /etc/fstab}
 
 exam:
   - id: standby

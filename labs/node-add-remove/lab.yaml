@@ -101,13 +101,23 @@ hints:
   - goal: node4-ready
     when: "!('192.168.90.140/24' in machines.node4.cidrs.eth1) && file('node4', '/etc/NetworkManager/system-connections/eth1.nmconnection') != ''"
     nudge: {ko: node4에서 nmcli con show eth1의 주소와 상태를 확인합니다., en: Check the address and state in nmcli con show eth1 on node4.}
-    diagnosis: {ko: nmcli con add를 다시 실행하면 같은 이름의 연결이 하나 더 생깁니다. 기존 연결은 nmcli con mod로 수정합니다., en: Running nmcli con add again would create a second connection of the same name. Change the existing one with nmcli con mod.}
-    command: {machine: node4, type: nmcli con mod eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 && nmcli con up eth1}
+    diagnosis:
+      ko: nmcli con add는 같은 이름의 프로필을 또 만들므로, 기존 프로필을 고칩니다.
+      en: nmcli con add would make a second profile of that name, so change the existing one.
+    command:
+      machine: node4
+      type: |-
+        nmcli con mod eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual connection.autoconnect yes connection.interface-name eth1 &&
+        nmcli con up eth1
   - goal: node4-ready
     when: "!('192.168.90.140/24' in machines.node4.cidrs.eth1)"
     nudge: {ko: node4에서 ip -br addr로 네트워크 인터페이스를 확인합니다., en: List the network interfaces of node4 with ip -br addr.}
     diagnosis: {ko: node4의 eth1에 192.168.90.140/24 주소를 설정해야 합니다., en: eth1 of node4 needs the address 192.168.90.140/24.}
-    command: {machine: node4, type: nmcli con add con-name eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 && nmcli con up eth1}
+    command:
+      machine: node4
+      type: |-
+        nmcli con add con-name eth1 ipv4.addresses 192.168.90.140/24 ipv4.never-default yes ipv4.method manual autoconnect yes type ethernet ifname eth1 &&
+        nmcli con up eth1
   - goal: node4-ready
     when: machines.node4.hostname != 'node4.example.com'
     nudge: {ko: node4의 프롬프트에 어떤 이름이 나옵니까?, en: Which name does the prompt of node4 show?}
@@ -116,7 +126,9 @@ hints:
   - goal: node4-ready
     when: "!['pcs', 'pacemaker', 'firewalld'].all(name, name in machines.node4.packages)"
     nudge: {ko: 다른 노드에는 어떤 패키지를 설치했습니까?, en: Which packages did the other nodes need?}
-    diagnosis: {ko: 'pacemaker, pcs, firewalld가 필요합니다. 앞의 두 패키지는 highavailability 저장소에 있습니다.', en: 'node4 needs pacemaker, pcs and firewalld. The first two are in the highavailability repository.'}
+    diagnosis:
+      ko: node4에는 firewalld와, highavailability 저장소의 pacemaker와 pcs가 필요합니다.
+      en: node4 needs firewalld, and pacemaker and pcs from the highavailability repository.
     command: {machine: node4, type: dnf --enablerepo=highavailability -y install pacemaker pcs firewalld}
   - goal: node4-ready
     when: "!machines.node4.units.firewalld.active || !machines.node4.units.firewalld.enabled || !allows('node4', '192.168.90.110', 2224)"
@@ -132,7 +144,9 @@ hints:
   - goal: node4-member
     when: machines.node4.units.pcsd.active && !machines.node4.cluster.configured && !password('node4', 'hacluster', 'centos')
     nudge: {ko: pcs host auth는 어느 계정의 암호를 사용합니까?, en: Whose password does pcs host auth use?}
-    diagnosis: {ko: 계정은 노드마다 따로 관리됩니다. node4에서도 hacluster의 암호를 설정합니다., en: Each node has its own accounts. Set the password of hacluster on node4 too.}
+    diagnosis:
+      ko: 계정은 노드마다 따로 있으므로 node4에서도 hacluster의 암호를 설정합니다.
+      en: Each node has its own accounts, so set the password of hacluster on node4 too.
     command: {machine: node4, type: echo centos | passwd --stdin hacluster}
   - goal: node4-member
     when: machines.node4.cluster.configured && !machines.node1.cluster.nodes.exists(name, name.startsWith('node4'))
@@ -143,11 +157,17 @@ hints:
     when: machines.node4.units.pcsd.active && !machines.node1.cluster.nodes.exists(name, name.startsWith('node4'))
     nudge: {ko: 노드 추가 명령은 어느 노드에서 실행해야 합니까?, en: On which node do you run the command that adds a node?}
     diagnosis: {ko: 기존 멤버에서 node4에 인증한 다음 추가합니다., en: 'On an existing member, authenticate to node4 and then add it.'}
-    command: {machine: node1, type: pcs host auth -u hacluster -p centos node4.example.com addr=192.168.90.140 && pcs cluster node add node4.example.com addr=192.168.90.140 --enable --start --wait=60}
+    command:
+      machine: node1
+      type: |-
+        pcs host auth -u hacluster -p centos node4.example.com addr=192.168.90.140 &&
+        pcs cluster node add node4.example.com addr=192.168.90.140 --enable --start --wait=60
   - goal: node4-member
     when: machines.node4.cluster.configured && !file('node4', '/etc/corosync/corosync.conf').contains('192.168.90.140')
     nudge: {ko: pcs cluster config에서 node4의 링크 주소를 확인합니다., en: Check the link address of node4 in pcs cluster config.}
-    diagnosis: {ko: node4가 addr=192.168.90.140 없이 추가되었습니다. 제거한 뒤 다시 추가합니다., en: 'node4 was added without addr=192.168.90.140. Remove it, then add it again.'}
+    diagnosis:
+      ko: node4의 링크 주소가 192.168.90.140이 아니므로, 노드를 제거하고 다시 추가합니다.
+      en: The link address of node4 isn't 192.168.90.140, so remove the node and add it again.
     command: {machine: node1, type: pcs cluster node remove node4.example.com --force}
   - goal: node4-member
     when: machines.node4.cluster.configured && !machines.node4.units.pacemaker.active
@@ -199,6 +219,72 @@ hints:
     nudge: {ko: corosync-quorumtool -s를 확인합니다., en: Check corosync-quorumtool -s.}
     diagnosis: {ko: 노드마다 한 표이므로 기대 표 수는 4여야 합니다., en: 'Each node has one vote, so four votes should be expected.'}
     command: {machine: node1, type: pcs quorum expected-votes 4}
+
+  - goal: quorum
+    nudge: {ko: 노드를 빼거나 중지한 뒤에 몇 표가 남았습니까?, en: How many votes were left after you removed or stopped a node?}
+    diagnosis:
+      ko: 노드는 한 번에 하나씩만 바꾸고, 쿼럼을 잃었다면 그 전으로 되돌립니다.
+      en: Change one node at a time, and go back to before any loss of quorum.
+    command: {machine: node1, type: pcs quorum status}
+  - goal: node4-reboot
+    each: [node4]
+    when: >-
+      '$node' in machines && machines.$node.running && 'eth1' in machines.$node.cidrs && size(machines.$node.cidrs.eth1) == 1
+      && ['/etc/NetworkManager/system-connections', '/etc/sysconfig/network-scripts'].all(folder, !files('$node', folder).contains(machines.$node.addresses.eth1[0]))
+    nudge: {ko: $node에서 nmcli con 출력을 확인합니다., en: Check nmcli con on $node.}
+    diagnosis:
+      ko: eth1의 주소가 어느 연결 프로필에도 없어 재부팅하면 사라질 수 있습니다.
+      en: No connection profile has the address of eth1, so a reboot can lose it.
+    command:
+      machine: $node
+      type: nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses fact(machines.$node.cidrs.eth1[0]) ipv4.never-default yes
+  - goal: node4-reboot
+    each: [node4]
+    when: >-
+      '$node' in machines
+      && file('$node', '/etc/NetworkManager/system-connections/eth1.nmconnection').contains('autoconnect=false')
+    nudge: {ko: $node에서 nmcli con show eth1 출력을 확인합니다., en: Check nmcli con show eth1 on $node.}
+    diagnosis:
+      ko: autoconnect가 꺼져 있어 부팅할 때 이 프로필이 활성화되지 않습니다.
+      en: With autoconnect off, this profile isn't activated at boot.
+    command: {machine: $node, type: nmcli con mod eth1 connection.autoconnect yes}
+  - goal: node4-reboot
+    each: [node4]
+    when: >-
+      '$node' in machines && machines.$node.hostname == '$node.example.com'
+      && !file('$node', '/etc/hostname').contains('$node.example.com')
+    nudge: {ko: $node의 /etc/hostname을 읽어 봅니다., en: Read /etc/hostname on $node.}
+    diagnosis: {ko: 재부팅한 뒤에는 정적 호스트 이름만 남습니다., en: Only the static host name survives a reboot.}
+    command: {machine: $node, type: hostnamectl set-hostname $node.example.com}
+  - goal: [node3-off, node4-reboot, weaknesses]
+    each: [node1, node2, node3, node4]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [node3-off, weaknesses]
+    when: same(option('no-quorum-policy'), 'ignore')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: no-quorum-policy가 ignore이면 쿼럼을 잃은 쪽도 리소스를 실행합니다.
+      en: With no-quorum-policy=ignore, a side without quorum runs resources too.
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
+  - goal: node3-off
+    nudge: {ko: 노드 하나가 빠지면 몇 표가 남습니까?, en: How many votes are left without one node?}
+    diagnosis:
+      ko: 남은 노드들이 서로 통신하고, Expected votes의 과반을 가져야 합니다.
+      en: The remaining nodes must reach each other, and hold more than half of the expected votes.
+    command: {machine: node1, type: pcs quorum status}
+  - goal: node4-reboot
+    nudge: {ko: node4의 설정 가운데 재부팅하면 사라지는 것은 무엇입니까?, en: Which of node4's settings does a reboot lose?}
+    diagnosis:
+      ko: 주소와 호스트 이름, 방화벽 규칙이 영구적이고, 서비스가 enable되어 있어야 합니다.
+      en: Its address, host name and firewall rules must be permanent, and the services enabled.
+    command: {machine: node4, type: nmcli con; firewall-cmd --permanent --list-all}
 
 promises:
   - id: node3-off

@@ -195,6 +195,49 @@ hints:
     diagnosis: {ko: 모니터가 자주 실행되어야 멈춘 서비스를 빨리 발견합니다. 원인을 고친 뒤에는 실패 기록을 지웁니다., en: 'Only a frequent monitor notices a hang soon. After a repair, clear the failures.'}
     command: {machine: node1, type: 'pcs resource update resource(ocf:local:stock) op monitor interval=10s; pcs resource refresh'}
 
+  - goal: checker
+    nudge: {ko: try-agent를 수정했습니까?, en: Have you edited try-agent?}
+    diagnosis:
+      ko: 고칠 것은 에이전트이므로, 검사 스크립트를 수정하기 전으로 되돌립니다.
+      en: The agent is what needs changing, so go back to before that edit.
+    command: {machine: node1, type: ls -l /opt/try-agent}
+  - goal: [normal, twice, loading]
+    nudge: {ko: start와 stop은 언제 성공을 반환해야 합니까?, en: When may start and stop return success?}
+    diagnosis:
+      ko: start는 /health가 응답할 때, stop은 프로세스가 없을 때이며, 이미 그 상태여도 성공입니다.
+      en: start once /health answers, and stop once the process is gone, even if that was already so.
+    command: {machine: node1, type: cat /usr/lib/ocf/resource.d/local/stock}
+  - goal: [parameters, neighbour, stale-pid, found]
+    nudge: {ko: 에이전트는 자기 stockd를 어떻게 알아봅니까?, en: How does the agent recognize its own stockd?}
+    diagnosis:
+      ko: 파라미터로 받은 pid 파일의 번호가 그 파일로 시작한 stockd인지 확인해야 합니다.
+      en: It must check that its own pid file names a stockd that was started with that file.
+    command: {machine: node1, type: cat /usr/lib/ocf/resource.d/local/stock}
+  - goal: [no-program, no-data, wrong-port]
+    nudge: {ko: 설치 상태와 파라미터는 어느 작업에서 검사합니까?, en: Which action checks the installation and the parameters?}
+    diagnosis:
+      ko: start가 파일이 없으면 5를, 값이 틀리면 6을 반환하고, monitor와 stop은 그대로 작동해야 합니다.
+      en: start returns 5 for a missing file and 6 for a wrong value, while monitor and stop still work.
+    command: {machine: node1, type: cat /usr/lib/ocf/resource.d/local/stock}
+  - goal: [dead, frozen, hang]
+    nudge: {ko: 죽은 프로세스와 멈춘 프로세스를 어떻게 구별합니까?, en: How do you tell a dead process from one that hangs?}
+    diagnosis:
+      ko: monitor는 시간 제한을 두고 /health를 요청하고, stop은 필요하면 SIGKILL까지 보내야 합니다.
+      en: monitor must request /health with a time limit, and stop must go on to SIGKILL.
+    command: {machine: node1, type: cat /usr/lib/ocf/resource.d/local/stock}
+  - goal: port-taken
+    nudge: {ko: 포트에서 응답하는 것이 정말 이 stockd입니까?, en: Is it really this stockd that answers on the port?}
+    diagnosis:
+      ko: start는 자기 프로세스가 종료되면 더 기다리지 말고 실패해야 합니다.
+      en: start must fail, and stop waiting, once its own process has exited.
+    command: {machine: node1, type: cat /usr/lib/ocf/resource.d/local/stock}
+  - goal: failover
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 실행 가능한 같은 에이전트와 데이터 파일, 열린 포트가 그 노드에도 있어야 합니다.
+      en: It needs the same executable agent, the data file and an open port.
+    command: {machine: node2, type: pcs status --full}
+
 # The student is shown a probe's first line, so each keeps only the mistake and the verdict.
 # A state can fail at any step, even at its first start, so the texts name the command and no single rule.
 exam:

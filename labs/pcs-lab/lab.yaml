@@ -107,20 +107,24 @@ hints:
     when: machines.node2.target.backstores.exists(b, b.gib != 2.0 || !(b.file in ['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw']))
     nudge: {ko: targetcli ls backstores에서 파일 이름과 크기를 확인합니다., en: Check the file names and sizes in targetcli ls backstores.}
     diagnosis:
-      ko: 파일의 이름이나 크기가 다른 백스토어가 있습니다. 기존 파일은 크기가 유지되므로 파일도 함께 지우고 다시 만듭니다.
-      en: A backstore has a different file name or size. An existing file keeps its size, so delete the file too before you create it again.
+      ko: 파일 이름이나 크기가 다른 백스토어가 있으므로, 데이터와 함께 파일까지 삭제합니다.
+      en: A backstore has another file name or size, so delete it and its file, with their data.
     command:
       machine: node2
-      type: >-
-        targetcli backstores/fileio delete fact(machines.node2.target.backstores.filter(b, b.gib != 2.0 || !(b.file in ['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw']))[0].name);
+      type: |-
+        targetcli backstores/fileio delete fact(machines.node2.target.backstores.filter(b, b.gib != 2.0 || !(b.file in ['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw']))[0].name)
         rm -f fact(machines.node2.target.backstores.filter(b, b.gib != 2.0 || !(b.file in ['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw']))[0].path)
   - goal: luns
     when: size(machines.node2.target.backstores) < 3
     nudge: *tree
-    diagnosis: {ko: 파일마다 백스토어가 하나씩 필요합니다. 파일을 둘 디렉터리가 먼저 있어야 합니다., en: Each file needs a backstore. The directory for the files must exist first.}
+    diagnosis:
+      ko: 파일마다 백스토어가 필요하며, 파일을 둘 디렉터리가 먼저 있어야 합니다.
+      en: Each file needs a backstore, in a directory that exists.
     command:
       machine: node2
-      type: mkdir -p /var/lib/iscsi_disks; for b in file-block nfs-block gfs2-block; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.raw 2G; done
+      type: |-
+        mkdir -p /var/lib/iscsi_disks
+        for b in file-block nfs-block gfs2-block; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.raw 2G; done
   - goal: luns
     when: size(machines.node2.target.names) == 0
     nudge: *tree
@@ -152,8 +156,8 @@ hints:
       || !machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name))
     nudge: {ko: $node의 /etc/iscsi/initiatorname.iscsi를 확인합니다., en: Read /etc/iscsi/initiatorname.iscsi on $node.}
     diagnosis:
-      ko: $node에 고유한 이름을 지정하지 않았습니다. iscsid는 시작할 때만 이름을 읽습니다.
-      en: $node has not been given a name of its own. iscsid reads the name only when it starts.
+      ko: $node에는 고유한 이름이 필요하며, iscsid는 시작할 때만 이름을 읽습니다.
+      en: $node needs a name of its own, which iscsid reads only when it starts.
     command:
       machine: $node
       type: echo InitiatorName=iqn.2023-02.com.example:$node.init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
@@ -172,14 +176,27 @@ hints:
       && machines.node2.target.writable[machines.$node.initiator.name] < 3
     nudge: {ko: targetcli ls에서 $node의 Mapped LUNs를 확인합니다., en: Check the Mapped LUNs of $node in targetcli ls.}
     diagnosis:
-      ko: 매핑된 LUN이 모자라거나 읽기 전용(ro)입니다. ACL을 다시 만들면 모든 LUN이 rw로 매핑됩니다.
-      en: Mapped LUNs are missing or read-only (ro). A new ACL maps every LUN as rw.
+      ko: 매핑된 LUN이 빠졌거나 읽기 전용이므로, ACL을 다시 만들어 모두 rw로 매핑합니다.
+      en: Mapped LUNs are missing or read-only, and a new ACL maps them all as rw.
     command:
       machine: node2
-      type: >-
-        targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls delete fact(machines.$node.initiator.name);
+      type: |-
+        targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls delete fact(machines.$node.initiator.name)
         targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls create fact(machines.$node.initiator.name) add_mapped_luns=true
 
+  - goal: acls
+    when: >-
+      size(machines.node2.target.names) > 0
+      && file('node2', '/etc/target/saveconfig.json').contains('"generate_node_acls": 1')
+    nudge: {ko: targetcli ls에서 tpg1 옆의 표시를 확인합니다., en: Read what targetcli ls shows beside tpg1.}
+    diagnosis:
+      ko: generate_node_acls가 켜져 있으면 ACL이 없는 이니시에이터도 로그인할 수 있습니다.
+      en: With generate_node_acls on, an initiator needs no ACL to log in.
+    command:
+      machine: node2
+      type: |-
+        targetcli iscsi/fact(machines.node2.target.names[0])/tpg1 set attribute generate_node_acls=0
+        targetcli saveconfig
   - goal: disks
     when: &firewall-if "!allows('node2', '192.168.90.110', 3260)"
     nudge: &firewall-look
@@ -194,13 +211,14 @@ hints:
     when: machines.$node.initiator.name in machines.node2.target.acls && size(machines.$node.initiator.sessions) == 0
     nudge: &session {ko: $node에서 iscsiadm -m session -P 1을 실행합니다., en: Run iscsiadm -m session -P 1 on $node.}
     diagnosis:
-      ko: 동작하는 세션이 없습니다. iscsid가 현재 이름을 읽게 한 뒤 타깃을 검색하고 로그인합니다. 끊어진 세션은 다시 연결될 때까지 로그아웃이 오류 32로 실패합니다.
-      en: There is no working session. Have iscsid read the current name, then discover the target and log in. A broken session's logout fails with error 32 until it reconnects.
+      ko: 작동하는 세션이 없으므로, iscsid가 현재 이름을 읽게 한 뒤 로그인합니다.
+      en: No session works, so have iscsid read the current name, and log in.
     command: &login
       machine: $node
-      type: >-
-        for i in {1..30}; do iscsiadm -m node --logout; [ $? = 32 ] || break; sleep 0.3; done;
-        systemctl restart iscsid; iscsiadm -m discovery -t sendtargets -p 192.168.90.120 --login
+      type: |-
+        iscsiadm -m node --logout
+        systemctl restart iscsid
+        iscsiadm -m discovery -t sendtargets -p 192.168.90.120 --login
   - goal: disks
     each: *nodes
     when: machines.$node.initiator.name in machines.node2.target.acls && !(machines.$node.initiator.name in machines.$node.initiator.sessions)
@@ -230,7 +248,7 @@ hints:
     diagnosis: {ko: 인증한 다음 클러스터를 만듭니다. node2는 포함하지 않습니다., en: 'Authenticate, then create the cluster. Leave out node2.'}
     command:
       machine: node1
-      type: >-
+      type: |-
         pcs host auth -u hacluster -p centos node1.example.com node3.example.com node4.example.com &&
         pcs cluster setup pcs-lab node1.example.com node3.example.com node4.example.com --enable --start --wait=90
   - goal: cluster
@@ -264,6 +282,36 @@ hints:
     nudge: {ko: pcs status의 Daemon Status를 확인합니다., en: Check the Daemon Status in pcs status.}
     diagnosis: {ko: start는 지금 시작하고 enable은 부팅할 때 시작합니다., en: 'start runs the cluster now, and enable runs it at boot.'}
     command: {machine: node1, type: pcs cluster enable --all}
+
+  - goal: [storage-reboot, cold-restart, weaknesses]
+    each: [node1, node2, node3, node4]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [node3-power, weaknesses]
+    when: same(option('no-quorum-policy'), 'ignore')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: no-quorum-policy가 ignore이면 쿼럼을 잃은 쪽도 리소스를 실행합니다.
+      en: With no-quorum-policy=ignore, a side without quorum runs resources too.
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
+  - goal: [storage-reboot, cold-restart]
+    nudge: {ko: node2는 부팅할 때 무엇으로 타깃을 복원합니까?, en: What does node2 restore its target from at boot?}
+    diagnosis:
+      ko: 마지막으로 저장한 설정만 돌아오며, 백스토어 파일은 메모리가 아닌 디스크에 있어야 합니다.
+      en: Only the last saved configuration returns, and its files must be on a disk, not in memory.
+    command: {machine: node2, type: targetcli ls}
+  - goal: node3-power
+    nudge: {ko: 노드 하나가 빠지면 몇 표가 남습니까?, en: How many votes are left without one node?}
+    diagnosis:
+      ko: 남은 노드들이 서로 통신하고, Expected votes의 과반을 가져야 합니다.
+      en: The remaining nodes must reach each other, and hold more than half of the expected votes.
+    command: {machine: node1, type: pcs quorum status}
 
 exam:
   - id: storage-reboot

@@ -76,7 +76,9 @@ hints:
     each: *nodes
     when: resources('pgsql').exists(r, size(r.promoted) == 1) && runs('pgsql') != '$node'
     nudge: {ko: crm_mon -1A에서 $node의 상태를 확인합니다., en: Look at $node in crm_mon -1A.}
-    diagnosis: {ko: 예전 주 서버는 지금의 주 서버에서 데이터를 새로 받아야 합니다., en: An old primary needs a fresh copy from the current one.}
+    diagnosis:
+      ko: 이전 프라이머리의 데이터는 현재 프라이머리의 새 사본으로 교체해야 합니다.
+      en: An old primary's data must be replaced by a fresh copy from the current one.
     command: {machine: $node, type: rebuild-standby}
   - goal: pair
     when: resources('pgsql').exists(r, size(r.machines) > 0 && size(r.promoted) == 0)
@@ -91,9 +93,14 @@ hints:
       en: Changing rep_mode restarts the database. Stop the standby first, so that no lock file is left.
     command:
       machine: node2
-      type: >-
-        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 10;
-        pcs resource update resource(pgsql) rep_mode=sync; pcs resource cleanup; sleep 40; pcs node unstandby --all; sleep 20
+      type: |-
+        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1')
+        sleep 10
+        pcs resource update resource(pgsql) rep_mode=sync
+        pcs resource cleanup
+        sleep 40
+        pcs node unstandby --all
+        sleep 20
   - goal: zero
     nudge: {ko: 두 서버에서 SHOW synchronous_commit을 실행합니다., en: Run SHOW synchronous_commit on both servers.}
     diagnosis: {ko: local이면 동기 대기 서버가 있어도 기다리지 않습니다., en: "With local, a commit doesn't wait even for a synchronous standby."}
@@ -104,6 +111,23 @@ hints:
     nudge: {ko: 커밋은 누구의 응답을 기다립니까?, en: Whose answer does a commit need?}
     diagnosis: {ko: 에이전트가 대기 서버를 포기할 때까지 모든 커밋이 기다립니다., en: Every commit waits until the agent gives up on the standby.}
     command: {machine: node2, type: lab answer cost waits}
+
+  - goal: [standby, power, weaknesses]
+    each: [node1, node2]
+    when: file('$node', '/var/lib/pgsql/data/postgresql.auto.conf').matches(r'(?m)^synchronous_standby_names\W+[\w*]')
+    nudge: {ko: $node의 postgresql.auto.conf를 읽어 봅니다., en: Read postgresql.auto.conf on $node.}
+    diagnosis:
+      ko: 직접 설정한 synchronous_standby_names 때문에 스탠바이가 없어도 커밋이 계속 기다립니다.
+      en: Your own synchronous_standby_names keeps commits waiting even when the standby is gone.
+    command:
+      machine: $node
+      type: psql -h $node -U postgres -c 'ALTER SYSTEM RESET synchronous_standby_names' -c 'SELECT pg_reload_conf()'
+  - goal: [standby, power, blackout]
+    nudge: {ko: 커밋이 스탠바이를 기다릴지는 누가 정합니까?, en: Who decides whether a commit waits for the standby?}
+    diagnosis:
+      ko: 에이전트가 정해야 하므로, 두 서버의 파일에서 synchronous_로 시작하는 설정을 확인합니다.
+      en: The agent must, so check the synchronous_ settings in both servers' files.
+    command: {machine: node2, type: crm_mon -1A}
 
 # The agent's lock file rightly keeps a primary that died from starting again. The promises allow for that.
 tolerated: [lost-at-boot, crash-not-recovered]

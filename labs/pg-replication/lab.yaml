@@ -81,11 +81,25 @@ hints:
     when: "!file('node1', '/var/lib/pgsql/data/pg_hba.conf').contains('host replication postgres 192.168.90.0/24 trust')"
     nudge: {ko: node1의 pg_hba.conf를 읽어 봅니다., en: Read pg_hba.conf on node1.}
     diagnosis: {ko: 데이터베이스 all에는 복제 접속이 포함되지 않습니다., en: The database all does not include replication connections.}
-    command: {machine: node1, type: "echo 'host replication postgres 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf; su - postgres -c 'pg_ctl reload -D /var/lib/pgsql/data'"}
+    command:
+      machine: node1
+      type: |-
+        echo 'host replication postgres 192.168.90.0/24 trust' >> /var/lib/pgsql/data/pg_hba.conf
+        su - postgres -c 'pg_ctl reload -D /var/lib/pgsql/data'
   - goal: copy
     nudge: {ko: pg_basebackup --help를 읽어 봅니다., en: Read pg_basebackup --help.}
-    diagnosis: {ko: 대기 서버는 initdb가 아니라 실행 중인 주 서버의 사본으로 만듭니다., en: 'A standby begins as a copy of the running primary, not with initdb.'}
-    command: {machine: node2, type: "systemctl stop postgresql; su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] && pg_basebackup -h node1 -D fresh && rm -rf data && mv fresh data'; pcs resource cleanup; sleep 20"}
+    diagnosis:
+      ko: 스탠바이는 실행 중인 프라이머리의 사본으로 시작하며, 이 명령은 node2의 데이터를 교체합니다.
+      en: A standby begins as a copy of the running primary, which replaces node2's data.
+    command:
+      machine: node2
+      type: |-
+        systemctl stop postgresql
+        su - postgres -c '! pg_ctl status -D data &&
+          pg_basebackup -h node1 -D fresh &&
+          rm -rf data && mv fresh data'
+        pcs resource cleanup
+        sleep 20
   - goal: managed
     each: *nodes
     when: machines.$node.units.postgresql.enabled || machines.$node.units.postgresql.active
@@ -98,18 +112,26 @@ hints:
     diagnosis: {ko: 승격 가능한 클론과 승격된 인스턴스를 따라가는 가상 IP가 필요합니다., en: 'You need a promotable clone, and a virtual IP that follows its promoted instance.'}
     command:
       machine: node1
-      type: >-
-        pcs cluster cib db.xml; pcs -f db.xml resource create db ocf:heartbeat:pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.200 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true; pcs -f db.xml resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24; pcs -f db.xml constraint colocation add vip with Promoted db-clone; pcs -f db.xml constraint order promote db-clone then start vip; pcs cluster cib-push db.xml --config; sleep 40
+      type: |-
+        pcs cluster cib db.xml
+        pcs -f db.xml resource create db ocf:heartbeat:pgsql rep_mode=sync node_list='node1 node2' master_ip=192.168.90.200 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true
+        pcs -f db.xml resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24
+        pcs -f db.xml constraint colocation add vip with Promoted db-clone
+        pcs -f db.xml constraint order promote db-clone then start vip
+        pcs cluster cib-push db.xml --config
+        sleep 40
   - goal: managed
     when: size(resources('IPaddr2')) == 0
     nudge: {ko: 어느 리소스가 192.168.90.200을 관리합니까?, en: Which resource manages 192.168.90.200?}
     diagnosis: {ko: 클라이언트와 대기 서버 모두 가상 IP로 주 서버에 접속합니다., en: Both the clients and the standby reach the primary at the virtual IP.}
     command:
       machine: node2
-      type: >-
-        pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --disabled;
-        pcs constraint colocation add vip with Promoted fact(resource('pgsql').parents[0]);
-        pcs constraint order promote fact(resource('pgsql').parents[0]) then start vip; pcs resource enable vip; sleep 20
+      type: |-
+        pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --disabled
+        pcs constraint colocation add vip with Promoted fact(resource('pgsql').parents[0])
+        pcs constraint order promote fact(resource('pgsql').parents[0]) then start vip
+        pcs resource enable vip
+        sleep 20
   - goal: failover
     when: >-
       cib('node2', "//nodes/node[@uname='node2']//nvpair[@value='STREAMING|SYNC']")
@@ -131,13 +153,49 @@ hints:
     each: *nodes
     when: resources('pgsql').exists(r, size(r.promoted) == 1) && runs('pgsql') != '$node'
     nudge: {ko: pcs status에서 $node의 실패 이유를 읽습니다., en: Read in pcs status why $node failed.}
-    diagnosis: {ko: 지금의 주 서버에서 데이터를 새로 복사한 뒤 잠금 파일과 실패 기록을 지웁니다., en: 'Copy the data afresh from the current primary, then clear the lock file and the failure.'}
+    diagnosis:
+      ko: 이 노드의 데이터를 현재 프라이머리의 사본으로 교체하고, 잠금 파일과 실패 기록을 지웁니다.
+      en: Replace this node's data by a copy of the current primary, and clear the lock file and failure.
     command:
       machine: $node
-      type: >-
-        pcs node standby; crm_resource --wait;
-        su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] && pg_basebackup -h 192.168.90.200 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock';
-        pcs resource cleanup; pcs node unstandby; sleep 20
+      type: |-
+        pcs node standby
+        crm_resource --wait
+        su - postgres -c '! pg_ctl status -D data &&
+          pg_basebackup -h 192.168.90.200 -D fresh &&
+          rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
+        pcs resource cleanup
+        pcs node unstandby
+        sleep 20
+
+  - goal: device
+    nudge: {ko: 빈 파일로 시작한 CIB를 적용했습니까?, en: Did you push a CIB that began as an empty file?}
+    diagnosis:
+      ko: 그러면 기존 구성이 지워지므로, 되돌린 뒤 pcs cluster cib로 시작합니다.
+      en: That erases the configuration, so go back and begin with pcs cluster cib.
+    command: {machine: node1, type: pcs config}
+  - goal: [power, blackout, weaknesses]
+    each: [node1, node2]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: synchronous
+    nudge: {ko: 프라이머리는 스탠바이가 받은 뒤에 커밋을 확정합니까?, en: Does the primary confirm a commit only once the standby has it?}
+    diagnosis:
+      ko: 리소스에 rep_mode=sync가 있고, 스탠바이가 STREAMING|SYNC여야 합니다.
+      en: The resource needs rep_mode=sync, and the standby must be STREAMING|SYNC.
+    command: {machine: node1, type: crm_mon -1A; pcs resource config resource(pgsql)}
+  - goal: [power, blackout]
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 동기 스탠바이와 두 역할의 monitor, Promoted 역할을 따르는 가상 IP가 필요합니다.
+      en: It takes a synchronous standby, a monitor for each role, and an address that follows the Promoted one.
+    command: {machine: node1, type: crm_mon -1A; pcs constraint}
 
 # The agent's lock file rightly keeps a primary that died from starting again. The promises allow for that.
 tolerated: [lost-at-boot, crash-not-recovered]

@@ -64,25 +64,50 @@ hints:
   - goal: rescue
     nudge: {ko: 번호는 이미 쓰였습니다. 품목만 옮깁니다., en: The numbers are taken. Carry over only the items.}
     diagnosis:
-      ko: node1만 받은 주문은 piano, tent, camera입니다. 이 명령은 빠진 주문을 새 번호로 넣고 중복을 지웁니다.
-      en: Only node1 received the piano, the tent and the camera. This command adds what is missing under new numbers, and removes duplicates.
+      ko: node1에만 있던 piano와 tent, camera를 새 번호로 추가하고, 중복된 행은 삭제합니다.
+      en: Add node1's piano, tent and camera under new numbers, and delete duplicate rows.
     command:
       machine: host
-      type: >-
-        for item in toothbrush sofa radio piano tent camera; do psql -h 192.168.90.200 -U postgres shop
-        -c "INSERT INTO orders (item) SELECT '$item' WHERE NOT EXISTS (SELECT 1 FROM orders WHERE item = '$item')"; done;
+      type: |-
+        for item in toothbrush sofa radio piano tent camera; do psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) SELECT '$item' WHERE NOT EXISTS (SELECT 1 FROM orders WHERE item = '$item')"; done
         psql -h 192.168.90.200 -U postgres shop -c 'DELETE FROM orders WHERE id NOT IN (SELECT min(id) FROM orders GROUP BY item)'
   - goal: pair
     each: [node1, node2]
     when: resources('pgsql').exists(r, size(r.promoted) == 1) && runs('pgsql') != '$node'
     nudge: {ko: 두 노드에서 pg_controldata의 타임라인을 비교합니다., en: Compare the timelines in pg_controldata on the two nodes.}
-    diagnosis: {ko: 갈라진 사본은 따라갈 수 없습니다. 행을 구한 뒤에 되감거나 새로 복사합니다., en: "A diverged copy can't follow. Once its rows are rescued, rewind or replace it."}
+    diagnosis:
+      ko: 갈라진 사본은 따라갈 수 없으므로, 행을 먼저 구한 뒤 이 명령으로 데이터를 교체합니다.
+      en: "A diverged copy can't follow, so rescue its rows first: this replaces its data."
     command:
       machine: $node
-      type: >-
-        pcs cluster stop --force; su - postgres -c 'pg_ctl stop -D /var/lib/pgsql/data';
-        su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] && pg_basebackup -h 192.168.90.200 -D fresh && rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock';
-        pcs cluster start --wait; sleep 20
+      type: |-
+        pcs cluster stop --force
+        su - postgres -c 'pg_ctl stop -D /var/lib/pgsql/data'
+        su - postgres -c '! pg_ctl status -D data &&
+          pg_basebackup -h 192.168.90.200 -D fresh &&
+          rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
+        pcs cluster start --wait
+        sleep 20
+
+  - goal: prevent
+    when: same(option('stonith-enabled'), 'false') && size(machines.node2.cluster.online) == 2
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 끊기기만 한 프라이머리를 아무도 중지하지 않습니다.
+      en: While stonith-enabled is false, nothing stops a primary that is only cut off.
+    command: {machine: node2, type: pcs property set stonith-enabled=true}
+  - goal: prevent
+    nudge: {ko: 어느 장치가 어느 노드를 펜싱합니까?, en: Which device fences which node?}
+    diagnosis:
+      ko: 노드마다 활성화된 장치가 있어야 하고, 그 장치의 주소와 계정, 노드 이름이 맞아야 합니다.
+      en: Every node needs an enabled device with the right address, login and node name.
+    command: {machine: node2, type: pcs stonith config}
+  - goal: [power, blackout]
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 이전 프라이머리가 펜싱되고, 스탠바이가 STREAMING|SYNC여야 합니다.
+      en: The old primary must be fenced, and the standby must be STREAMING|SYNC.
+    command: {machine: node2, type: crm_mon -1A}
 
 # The agent's lock file rightly keeps a primary that died from starting again. The promises allow for that.
 tolerated: [lost-at-boot, crash-not-recovered]

@@ -84,9 +84,37 @@ hints:
     when: resources('stonith').exists(d, d.parameters.exists(name, name.contains('delay')))
     nudge: {ko: pcs stonith config에서 지연 설정을 확인합니다., en: Look for delays in pcs stonith config.}
     diagnosis:
-      ko: 장치의 지연은 우선순위에 따른 지연과 별도로 적용되어 결과를 뒤집을 수 있습니다. 빈 값은 옵션을 지웁니다.
-      en: The device's delay applies as well as the one by priority, and can reverse the result. An empty value removes an option.
+      ko: 장치의 지연은 우선순위에 따른 지연에 더해져 결과를 뒤집을 수 있으므로 없앱니다.
+      en: The device's delay is added to the one by priority and can reverse the result, so remove it.
     command: {machine: node1, type: pcs stonith update resource(stonith) pcmk_delay_base= pcmk_delay_max= delay=}
+
+  - goal: safe
+    nudge: {ko: 어느 서비스가 중지되어 있습니까?, en: Which service is stopped?}
+    diagnosis:
+      ko: database와 web 모두 활성화되어 있고, 실행할 수 있는 노드가 있어야 합니다.
+      en: Both database and web must be enabled, and allowed on some node.
+    command: {machine: node1, type: pcs status --full}
+  - goal: [free, race, swapped, power]
+    when: cib('node1', "//rsc_location[@rsc='database' or @rsc='web' or @rsc='db'] | //rsc_colocation")
+    nudge: {ko: pcs constraint --full 출력을 확인합니다., en: Check pcs constraint --full.}
+    diagnosis:
+      ko: 제약 조건이 서비스를 노드나 다른 서비스에 묶고 있어 자유롭게 옮길 수 없습니다.
+      en: A constraint ties a service to a node or to the other service, so it isn't free to move.
+    command:
+      machine: node1
+      type: pcs constraint delete fact(cibValue('node1', "//rsc_location[@rsc='database' or @rsc='web' or @rsc='db'] | //rsc_colocation", 'id'))
+  - goal: free
+    nudge: {ko: 옮긴 서비스를 다시 끌어오는 것이 있습니까?, en: Does anything pull a service back after a move?}
+    diagnosis:
+      ko: 제약 조건이 없어야 하고, stickiness가 서비스를 옮긴 자리에 두어야 합니다.
+      en: No constraint may, and stickiness must keep each service where it was put.
+    command: {machine: node1, type: pcs constraint --full; pcs resource defaults}
+  - goal: [race, swapped, power]
+    nudge: {ko: 데이터베이스가 있는 노드의 펜싱은 얼마나 기다립니까?, en: How long does the fencing of the database's node wait?}
+    diagnosis:
+      ko: 어느 노드에 있든 상대보다 오래 기다리되, 진짜 장애의 복구를 늦출 만큼 길면 안 됩니다.
+      en: On either node it must wait longer than its peer's, yet briefly enough for a real failure.
+    command: {machine: node1, type: pcs property; pcs stonith config}
 
 exam:
   - id: free

@@ -116,7 +116,39 @@ hints:
     diagnosis: {ko: 로그아웃해도 노드 레코드와 장치 파일의 항목은 남습니다., en: A logout leaves the node record and the entry in the devices file behind.}
     command:
       machine: $node
-      type: lvmdevices --deldev /dev/disk/by-path/*:blocks-lun-0; iscsiadm -m node -p 192.168.90.140 --logout; iscsiadm -m node -p 192.168.90.140 -o delete
+      type: |-
+        lvmdevices --deldev /dev/disk/by-path/*:blocks-lun-0
+        iscsiadm -m node -p 192.168.90.140 --logout
+        iscsiadm -m node -p 192.168.90.140 -o delete
+
+  - goal: online
+    nudge: {ko: 작업하는 동안 웹 사이트를 중지하거나 디스크를 끊었습니까?, en: Did you stop the website or disconnect its disk while you worked?}
+    diagnosis:
+      ko: pvmove는 사용 중인 볼륨도 옮길 수 있으므로, 중단하기 전으로 되돌립니다.
+      en: pvmove moves a volume that is in use, so go back to before the break.
+    command: {machine: node1, type: pcs status}
+  - goal: data
+    nudge: {ko: 데이터를 옮기기 전에 기존 디스크를 끊거나 지웠습니까?, en: Did you disconnect or erase the old disk before its data had moved?}
+    diagnosis: {ko: 잃은 데이터는 그 명령 전으로 되돌려야만 돌아옵니다., en: Lost data returns only if you go back to before that command.}
+    command: {machine: node1, type: pcs status}
+  - goal: [power, blackout, weaknesses]
+    each: [node1, node2]
+    when: >-
+      size(machines.$node.initiator.sessions) > 0
+      && files('$node', '/var/lib/iscsi/nodes/iqn.2023-02.com.example:new/192.168.90.130,3260,1').matches(r'(?m)^node\.startup = manual')
+    nudge:
+      ko: $node에서 iscsiadm -m node -o show의 node.startup을 확인합니다.
+      en: Look for node.startup in iscsiadm -m node -o show on $node.
+    diagnosis:
+      ko: node.startup이 manual인 레코드는 부팅할 때 로그인하지 않습니다.
+      en: A record whose node.startup is manual doesn't log in at boot.
+    command: {machine: $node, type: iscsiadm -m node -T iqn.2023-02.com.example:new -o update -n node.startup -v automatic}
+  - goal: [power, blackout]
+    nudge: {ko: 재부팅한 뒤에도 두 노드가 새 LUN을 찾습니까?, en: Do both nodes find the new LUN after a reboot?}
+    diagnosis:
+      ko: 노드마다 자동 로그인과, LVM 장치 파일의 항목이 필요합니다.
+      en: Each needs an automatic login, and an entry in its LVM devices file.
+    command: {machine: node2, type: iscsiadm -m node; lvmdevices}
 
 promises:
   - id: power

@@ -120,6 +120,40 @@ hints:
   - {goal: node1, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
   - {goal: node1, when: "!file('node1', '/proc/version').contains('5.14.0-299')", nudge: *uname, diagnosis: *update, command: {machine: node1, type: dnf -y update kernel && pcs node standby --wait && reboot}}
 
+  - goal: quorum
+    nudge: {ko: 앞 노드가 합류하기 전에 다음 노드를 재부팅했습니까?, en: Did you reboot a node before the previous one had rejoined?}
+    diagnosis:
+      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
+      en: Once this goal is broken, only going back to before that moment restores it.
+    command: {machine: node1, type: pcs status}
+  - goal: service
+    nudge: {ko: 노드를 비울 때 web을 넘겨받을 노드가 있었습니까?, en: Was there a node to take web over when you emptied its node?}
+    diagnosis:
+      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
+      en: Once this goal is broken, only going back to before that moment restores it.
+    command: {machine: node1, type: pcs status}
+  - goal: [power, weaknesses]
+    each: [node1, node2, node3]
+    when: machines.$node.units['httpd'].enabled
+    nudge: {ko: $node에서 systemctl is-enabled httpd 출력을 확인합니다., en: Check systemctl is-enabled httpd on $node.}
+    diagnosis:
+      ko: 부팅할 때 systemd가 클러스터와 상관없이 이 서비스를 시작합니다.
+      en: At boot, systemd starts this service whatever the cluster has decided.
+    command: {machine: $node, type: systemctl disable httpd}
+  - goal: [power, weaknesses]
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: power
+    nudge: {ko: 유지보수를 위해 바꾼 것을 모두 되돌렸습니까?, en: Have you undone everything that you changed for the maintenance?}
+    diagnosis:
+      ko: 스탠바이나 유지보수 모드, 금지가 남아 있으면 페일오버가 막힙니다.
+      en: A leftover standby, maintenance mode or ban blocks a failover.
+    command: {machine: node1, type: pcs status --full}
+
 promises:
   - id: power
     weight: 2

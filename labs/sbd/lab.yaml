@@ -141,7 +141,7 @@ hints:
     when: reached('disk') && size(resources('fence_sbd')) > 0
     nudge: {ko: pcs stonith status를 확인합니다., en: Check pcs stonith status.}
     diagnosis: {ko: 디스크가 없으면 fence_sbd 장치는 쓸모가 없습니다., en: 'Without the disk, the fence_sbd device is of no use.'}
-    command: {machine: node1, type: "for id in $(pcs stonith status | awk '/fence_sbd/ {print $2}'); do pcs stonith delete $id; done"}
+    command: {machine: node1, type: pcs stonith delete resource(fence_sbd)}
   - goal: diskless
     when: reached('disk') && !file('node1', '/etc/corosync/corosync.conf').matches('host:\\s*qdevice\\s')
     nudge: {ko: '두 노드가 갈라지면 어느 쪽이 쿼럼을 잃습니까?', en: 'If the two nodes split, which of them loses quorum?'}
@@ -150,9 +150,12 @@ hints:
       en: A quorum device picks one side. Its sync_timeout must be shorter than the watchdog's timeout.
     command:
       machine: node1
-      type: >-
-        pcs cluster stop --all --force; grep -q 'device {' /etc/corosync/corosync.conf && pcs quorum device remove --skip-offline;
-        pcs quorum update auto_tie_breaker=0 --force; pcs quorum device add timeout=4000 sync_timeout=12000 model net host=qdevice algorithm=ffsplit
+      type: |-
+        pcs cluster stop --all --force
+        grep -q 'device {' /etc/corosync/corosync.conf &&
+        pcs quorum device remove --skip-offline
+        pcs quorum update auto_tie_breaker=0 --force
+        pcs quorum device add timeout=4000 sync_timeout=12000 model net host=qdevice algorithm=ffsplit
   - goal: diskless
     when: >-
       reached('disk') && ['node1', 'node2'].exists(n, file(n, '/etc/sysconfig/sbd').matches('(?m)^SBD_DEVICE=')
@@ -165,8 +168,9 @@ hints:
       en: Leave the disk out, make the watchdog's timeout longer than sync_timeout, and delay the start until fencing has finished.
     command:
       machine: node1
-      type: >-
-        pcs cluster stop --all --force; pcs quorum device update timeout=4000 sync_timeout=12000;
+      type: |-
+        pcs cluster stop --all --force
+        pcs quorum device update timeout=4000 sync_timeout=12000
         pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=15 SBD_DELAY_START=45
   - goal: diskless
     when: reached('disk') && ['node1', 'node2'].exists(n, !machines[n].units.pacemaker.active || size(machines[n].sbd.disks) > 0)
@@ -189,6 +193,15 @@ hints:
     nudge: {ko: pcs property를 확인합니다., en: Check pcs property.}
     diagnosis: {ko: SBD는 펜싱과 쿼럼에 의존합니다., en: SBD depends on fencing and on quorum.}
     command: {machine: node1, type: pcs property set stonith-enabled=true no-quorum-policy=stop}
+
+  - goal: [crash, isolated]
+    nudge:
+      ko: 워치독이 노드를 리셋하는 시간과 클러스터가 기다리는 시간을 비교합니다.
+      en: Compare how long the watchdog takes with how long the cluster waits.
+    diagnosis:
+      ko: sync_timeout, 워치독 타임아웃, stonith-watchdog-timeout, SBD_DELAY_START 순으로 길어져야 합니다.
+      en: "From short to long: sync_timeout, the watchdog's timeout, stonith-watchdog-timeout, SBD_DELAY_START."
+    command: {machine: node1, type: pcs quorum config; pcs stonith sbd config; pcs property}
 
 exam:
   - id: crash

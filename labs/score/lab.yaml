@@ -103,17 +103,25 @@ hints:
   - goal: locations
     when: cib('node4', "/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]")
     nudge: *locations
-    diagnosis: {ko: 위치 제약 조건의 점수는 모두 합산됩니다. 전부 삭제하고 필요한 세 개만 다시 만듭니다., en: 'The scores of all location constraints add up. Delete them all, then create just the three.'}
+    diagnosis:
+      ko: 위치 제약 조건이 세 개보다 많고 점수는 모두 더해지므로, 전부 지우고 다시 만듭니다.
+      en: There are more than three location constraints and their scores add up, so delete them all first.
     command: {machine: node4, type: "cibadmin --delete-all --force --xpath \"//rsc_location[@rsc='A' or @rsc='B' or @rsc-pattern]\""}
   - goal: locations
     when: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
     nudge: *locations
     diagnosis: {ko: '노드=점수 형식으로 지정합니다. 노드 이름은 node1.example.com처럼 전체 이름을 씁니다.', en: 'Write NODE=SCORE, with the full node name, such as node1.example.com.'}
-    command: {machine: node4, type: pcs constraint location A prefers node1.example.com=100 node2.example.com=10 && pcs constraint location B prefers node2.example.com=1000}
+    command:
+      machine: node4
+      type: |-
+        pcs constraint location A prefers node1.example.com=100 node2.example.com=10 &&
+        pcs constraint location B prefers node2.example.com=1000
   - goal: together
     when: cib('node4', "//rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]")
     nudge: &colocations {ko: pcs constraint colocation에서 어느 리소스가 어느 리소스를 따르는지 확인합니다., en: Check in pcs constraint colocation which resource follows which.}
-    diagnosis: {ko: 기존 제약 조건은 방향이나 점수가 다릅니다. 삭제한 뒤 다시 만듭니다., en: 'The existing constraint has a different direction or score. Delete it, then create it again.'}
+    diagnosis:
+      ko: B가 INFINITY로 A를 따르는 제약 조건 하나만 필요하므로, 기존 것을 먼저 지웁니다.
+      en: Only one constraint is needed, by which B follows A with INFINITY, so delete the others first.
     command: &part {machine: node4, type: "cibadmin --delete-all --force --xpath \"//rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]\""}
   - goal: together
     when: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
@@ -123,22 +131,62 @@ hints:
   - goal: scores
     when: cib('node4', "/cib/configuration/constraints[count(rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]) > 1]")
     nudge: *colocations
-    diagnosis: {ko: 코로케이션 제약 조건이 여러 개이면 점수가 중복해서 더해집니다. 모두 삭제하고 하나만 다시 만듭니다., en: 'With several colocation constraints, scores are added more than once. Delete them all, then create just one.'}
+    diagnosis:
+      ko: 코로케이션이 여러 개이면 점수가 거듭 더해지므로, 전부 지우고 하나만 만듭니다.
+      en: Several colocations add their scores more than once, so delete them all and create one.
     command: *part
   - goal: scores
     when: runs('A') != '' && runs('A') != 'node2' && runs('A') == runs('B') && int(resource('A').meta['resource-stickiness']) > 450 && size(machines.node4.cluster.standby) == 0
     nudge: {ko: crm_simulate -sL에서 A가 현재 노드에 머무는 이유를 찾습니다., en: Use crm_simulate -sL to see what keeps A where it is.}
-    diagnosis: {ko: 두 리소스의 스티키니스가 현재 노드의 점수에 더해집니다. 한 번 node2로 옮기면 그 뒤로는 node2에 머뭅니다., en: 'The stickiness of both resources counts for their current node. Move A to node2 once, and it will stay there.'}
+    diagnosis:
+      ko: 두 리소스의 stickiness가 현재 노드에 더해지므로, A를 node2로 한 번 옮깁니다.
+      en: The stickiness of both counts for their current node, so move A to node2 once.
     command: {machine: node4, type: pcs resource move A node2.example.com}
   - goal: stickiness
     when: cib('node4', "//primitive//nvpair[@name='resource-stickiness' and @value!='500']")
     nudge: {ko: pcs resource config를 확인합니다., en: Check pcs resource config.}
     diagnosis: {ko: 리소스에 직접 설정한 값이 기본값보다 우선합니다. 빈 값을 지정하면 삭제됩니다., en: A resource's own value overrides the default. An empty value removes it.}
-    command: {machine: node4, type: 'for r in $(crm_resource --list-raw); do pcs resource meta $r resource-stickiness=; done'}
+    command:
+      machine: node4
+      type: pcs resource meta fact(cibValue('node4', "//primitive[.//nvpair[@name='resource-stickiness' and @value!='500']]", 'id')) resource-stickiness=
   - goal: stickiness
     nudge: {ko: 노드가 복구될 때마다 리소스가 페일백해야 합니까?, en: Should resources fail back whenever a node returns?}
     diagnosis: {ko: 리소스를 옮길 때마다 서비스가 잠시 중단됩니다. 스티키니스를 리소스 기본값으로 설정합니다., en: Every move is a short outage. Set the stickiness as a resource default.}
     command: {machine: node4, type: pcs resource defaults update resource-stickiness=500}
+
+  - goal: [failure, weaknesses]
+    each: [A, B]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node4, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [standby, back]
+    when: machines.node4.cluster.running && 'node1.example.com' in machines.node4.cluster.standby
+    nudge: {ko: pcs status에서 노드의 상태를 확인합니다., en: Check the nodes in pcs status.}
+    diagnosis: {ko: node1이 스탠바이 상태여서 리소스를 넘겨받지 못합니다., en: "node1 is in standby, so it takes over nothing."}
+    command: {machine: node4, type: pcs node unstandby node1.example.com}
+  - goal: standby
+    nudge: {ko: node2가 빠지면 어느 노드의 점수가 가장 높습니까?, en: Which node has the highest score without node2?}
+    diagnosis:
+      ko: A는 점수가 100인 node1로 가고, B는 A를 따라가야 합니다.
+      en: A must go to node1, where it scores 100, and B must follow.
+    command: {machine: node4, type: crm_simulate -sL}
+  - goal: back
+    nudge: {ko: node2가 돌아오면 두 노드의 점수는 얼마입니까?, en: What do the two nodes score once node2 is back?}
+    diagnosis:
+      ko: node1의 100에 두 리소스의 stickiness를 더한 값이 node2의 1010보다 커야 합니다.
+      en: node1's 100 plus the stickiness of both must outweigh node2's 1010.
+    command: {machine: node4, type: crm_simulate -sL}
+  - goal: failure
+    nudge: {ko: 리소스가 죽으면 클러스터는 어떻게 알아차립니까?, en: How does the cluster notice that a resource has died?}
+    diagnosis:
+      ko: monitor가 장애를 발견해야 하고, on-fail과 제약 조건이 A와 B의 재시작을 허용해야 합니다.
+      en: A monitor must find it, and on-fail and the constraints must let both restart together.
+    command: {machine: node4, type: pcs resource config A B}
 
 exam:
   - id: standby

@@ -65,22 +65,24 @@ hints:
     when: "!('192.168.110.110/24' in machines.node1.cidrs.eth2) || file('node1', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')"
     nudge: {ko: node1에서 nmcli device와 nmcli con을 확인합니다., en: Check nmcli device and nmcli con on node1.}
     diagnosis: &profile
-      ko: eth2에 고정 주소를 가진 연결 프로필이 필요합니다. ip addr add로 넣은 주소는 재부팅하면 사라집니다.
-      en: eth2 needs a connection profile with a static address. An address from ip addr add is gone after a reboot.
+      ko: ip addr add로 붙인 주소는 재부팅하면 사라지므로, eth2에 고정 주소 프로필이 필요합니다.
+      en: eth2 needs a profile with a static address, since one from ip addr add is lost at a reboot.
     command:
       machine: node1
-      type: >-
-        nmcli con delete heartbeat;
-        nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.110/24 && nmcli con up heartbeat
+      type: |-
+        nmcli con delete heartbeat
+        nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.110/24 &&
+        nmcli con up heartbeat
   - goal: addresses
     when: "!('192.168.110.120/24' in machines.node2.cidrs.eth2) || file('node2', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')"
     nudge: {ko: node2에서 nmcli device와 nmcli con을 확인합니다., en: Check nmcli device and nmcli con on node2.}
     diagnosis: *profile
     command:
       machine: node2
-      type: >-
-        nmcli con delete heartbeat;
-        nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.120/24 && nmcli con up heartbeat
+      type: |-
+        nmcli con delete heartbeat
+        nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.120/24 &&
+        nmcli con up heartbeat
   - goal: links
     when: "!file('node1', '/etc/corosync/corosync.conf').contains('ring0_addr')"
     nudge: &status {ko: corosync-cfgtool -s로 링크마다 주소와 상태를 확인합니다., en: Check the address and state of each link with corosync-cfgtool -s.}
@@ -90,9 +92,11 @@ hints:
     when: file('node1', '/etc/corosync/corosync.conf').matches('ring[1-7]_addr')
     nudge: *status
     diagnosis:
-      ko: 새 링크가 연결되지 않습니다. 실행 중에는 주소를 바꿀 수 없으므로 링크를 제거한 뒤 다시 추가합니다.
-      en: The new link does not connect. Its addresses can't be changed while the cluster runs, so remove it and add it again.
-    command: {machine: node1, type: "pcs cluster link remove $(grep -om1 'ring[1-7]' /etc/corosync/corosync.conf | cut -c5)"}
+      ko: 추가한 링크가 연결되지 않으면, 실행 중에는 주소를 바꿀 수 없으므로 제거하고 다시 추가합니다.
+      en: An added link that doesn't connect can't be changed while running, so remove it and add it again.
+    command:
+      machine: node1
+      type: pcs cluster link remove fact(['1', '2', '3', '4', '5', '6', '7'].filter(n, file('node1', '/etc/corosync/corosync.conf').contains('ring' + n))[0])
   - goal: links
     nudge: {ko: pcs cluster link --help를 읽어 봅니다., en: Read pcs cluster link --help.}
     diagnosis: {ko: 링크는 클러스터가 실행 중일 때도 추가할 수 있습니다. 노드마다 주소를 하나씩 지정합니다., en: A link can be added while the cluster runs. It takes one address for each node.}
@@ -103,6 +107,37 @@ hints:
       ko: node1은 두 번째 링크로 멤버십을 유지하고 주소도 eth1에 그대로 있습니다. 클라이언트는 접속할 수 없지만 아무것도 옮겨지지 않습니다.
       en: node1 stays a member over the second link, and the address is still on eth1. Clients can't reach it, but nothing moves.
     command: {machine: node1, type: lab answer predict node1}
+
+  - goal: safe
+    nudge: {ko: 두 노드의 클러스터를 동시에 중지한 적이 있습니까?, en: Has the cluster been stopped on both nodes at once?}
+    diagnosis:
+      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
+      en: Once this goal is broken, only going back to before that moment restores it.
+    command: {machine: node1, type: pcs status}
+  - goal: [both, weaknesses]
+    when: same(option('stonith-enabled'), 'false') && size(resources('stonith')) > 0
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: stonith-enabled가 false이면 클러스터는 응답 없는 노드를 펜싱하지 않고 죽었다고 가정합니다.
+      en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+  - goal: [first, both, weaknesses]
+    when: file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*token:\s*([3-9]\d{4}|\d{6})')
+    nudge: {ko: pcs cluster config에서 token을 확인합니다., en: Check token in pcs cluster config.}
+    diagnosis:
+      ko: 토큰 타임아웃이 30초 이상이어서 장애를 그만큼 늦게 발견합니다.
+      en: The token timeout is 30 seconds or more, so every failure goes unnoticed that long.
+    command: {machine: node1, type: pcs cluster config update totem token=3000}
+  - goal: first
+    nudge: {ko: 두 링크는 서로 다른 케이블을 씁니까?, en: Do the two links use different cables?}
+    diagnosis:
+      ko: 한 링크는 eth1에, 다른 링크는 eth2에 있어야 함께 끊기지 않습니다.
+      en: They fail separately only if one is on eth1 and the other on eth2.
+    command: {machine: node1, type: corosync-cfgtool -s; ip -br addr}
+  - goal: both
+    nudge: {ko: 두 링크가 모두 응답하지 않으면 무엇이 서비스를 지킵니까?, en: What protects the service when both links are silent?}
+    diagnosis: {ko: 링크가 둘이어도 펜싱은 여전히 필요합니다., en: Two links still need working fencing.}
+    command: {machine: node1, type: pcs stonith config; pcs property}
 
 promises:
   - id: first

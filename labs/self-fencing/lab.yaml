@@ -111,6 +111,25 @@ hints:
     diagnosis: {ko: 디스크 없는 sbd는 쿼럼에 의존합니다. 기본값인 stop으로 되돌립니다., en: 'Diskless sbd depends on quorum. Restore the default, stop.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
+  - goal: [reboot, isolated, weaknesses]
+    each: [node1, node2, node3]
+    when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled
+    nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
+    diagnosis: {ko: $node에서는 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
+    command: {machine: $node, type: pcs cluster enable}
+  - goal: isolated
+    nudge: {ko: 고립된 노드가 리셋되었다는 것을 다른 노드는 어떻게 압니까?, en: How do the others know that an isolated node has reset?}
+    diagnosis:
+      ko: stonith-watchdog-timeout만큼 기다리므로, 워치독보다 길되 복구를 늦출 만큼 길면 안 됩니다.
+      en: They wait for stonith-watchdog-timeout, which must exceed the watchdog's but not by much.
+    command: {machine: node1, type: pcs stonith sbd config; pcs property}
+  - goal: reboot
+    nudge: {ko: 재부팅한 노드에서 sbd가 다시 시작됩니까?, en: Does sbd start again on a rebooted node?}
+    diagnosis:
+      ko: sbd와 클러스터가 enable되어 있고, 워치독 장치가 부팅할 때 있어야 합니다.
+      en: sbd and the cluster must be enabled, and the watchdog device must exist at boot.
+    command: {machine: node1, type: pcs stonith sbd status}
+
 promises:
   - id: isolated
     weight: 3

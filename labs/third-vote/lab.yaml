@@ -100,7 +100,11 @@ hints:
     when: machines.qdevice.units['corosync-qnetd'].active && !file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*device\s*\{')
     nudge: {ko: pcs quorum config에 Device가 있는지 확인합니다., en: Check whether pcs quorum config shows a device.}
     diagnosis: {ko: qdevice의 pcsd에 인증한 다음 쿼럼 장치를 클러스터에 추가합니다., en: 'Authenticate to pcsd on qdevice, then add the quorum device to the cluster.'}
-    command: {machine: node1, type: pcs host auth -u hacluster -p centos qdevice.example.com && pcs quorum device add model net host=qdevice.example.com algorithm=ffsplit}
+    command:
+      machine: node1
+      type: |-
+        pcs host auth -u hacluster -p centos qdevice.example.com &&
+        pcs quorum device add model net host=qdevice.example.com algorithm=ffsplit
   - goal: vote
     each: *nodes
     when: machines.$node.cluster.votes == 3 && !machines.$node.units['corosync-qdevice'].enabled
@@ -121,6 +125,29 @@ hints:
     nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
     diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
+
+  - goal: [cut, device-reboots, weaknesses]
+    each: [node1, node2, qdevice]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: cut
+    nudge: {ko: 두 노드가 끊기면 세 번째 표는 어느 쪽으로 갑니까?, en: Which side gets the third vote after a split?}
+    diagnosis:
+      ko: 두 노드 모두 쿼럼 장치에 연결되어 있어야 어느 쪽이든 과반이 될 수 있습니다.
+      en: Either can be the majority only if both are connected to the quorum device.
+    command: {machine: qdevice, type: pcs qdevice status net}
+  - goal: device-reboots
+    nudge: {ko: 재부팅한 뒤에도 세 번째 표가 돌아옵니까?, en: Does the third vote return after a reboot?}
+    diagnosis:
+      ko: 양쪽 데몬이 enable되어 있고, 5403/tcp 포트가 영구히 열려 있어야 합니다.
+      en: Both daemons must be enabled, and port 5403/tcp must be open permanently.
+    command: {machine: qdevice, type: systemctl is-enabled corosync-qnetd}
 
 promises:
   - id: cut

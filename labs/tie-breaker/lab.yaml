@@ -102,6 +102,13 @@ hints:
     diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
 
+  - goal: [wrong-half, splits]
+    nudge: {ko: 2 대 2로 나뉘면 어느 쪽이 쿼럼을 갖습니까?, en: Which half has quorum after a split into two and two?}
+    diagnosis:
+      ko: 노드마다 한 표이고 auto_tie_breaker가 켜져 있으면, ID가 가장 낮은 노드가 있는 쪽만 갖습니다.
+      en: With one vote each and auto_tie_breaker, only the half with the lowest node ID does.
+    command: {machine: node1, type: pcs quorum status}
+
 exam:
   - id: wrong-half
     title: {ko: node1과 node2의 전원이 꺼집니다., en: node1 and node2 lose power.}

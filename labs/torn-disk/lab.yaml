@@ -85,9 +85,14 @@ hints:
       en: In that release, a repair puts the overwritten order into lost+found. Real XFS doesn't.
     command:
       machine: node1
-      type: >-
-        pcs resource disable orders --wait; umount /mnt; xfs_repair -L /dev/sdb;
-        mount /dev/sdb /mnt && mv $(grep -rl 'order 1002' /mnt) /mnt/1002.txt; umount /mnt; pcs resource enable orders
+      type: |-
+        pcs resource disable orders --wait
+        umount /mnt
+        xfs_repair -L /dev/sdb
+        mount /dev/sdb /mnt &&
+        mv $(grep -rl 'order 1002' /mnt) /mnt/1002.txt
+        umount /mnt
+        pcs resource enable orders
   - goal: found
     when: meta('Filesystem', 'target-role') == 'Stopped'
     nudge: {ko: orders는 지금 어디에 마운트되어 있습니까?, en: Where is orders mounted now?}
@@ -139,8 +144,9 @@ hints:
     diagnosis: {ko: 호스트의 root 암호는 centos입니다., en: The host's root password is centos.}
     command:
       machine: node1
-      type: >-
-        pcs stonith update fact(resources('stonith').filter(d, d.parameters.password != 'centos')[0].id) password=centos && pcs stonith cleanup
+      type: |-
+        pcs stonith update fact(resources('stonith').filter(d, d.parameters.password != 'centos')[0].id) password=centos &&
+        pcs stonith cleanup
   - goal: service
     when: "!same(option('stonith-enabled'), 'true')"
     nudge: {ko: pcs property config를 확인합니다., en: Check pcs property config.}
@@ -165,6 +171,30 @@ hints:
       ko: 시작에 실패한 노드에서는 실패 기록을 지울 때까지 다시 시도하지 않습니다.
       en: After a failed start, the cluster does not try that node again until you clean up the failure.
     command: {machine: node1, type: pcs resource cleanup orders}
+
+  - goal: [again, weaknesses]
+    when: >-
+      size(fenceDevices('node1')) == 1 && size(fenceDevices('node2')) == 1
+      && fenceDevices('node1')[0].id != fenceDevices('node2')[0].id && seconds(option('priority-fencing-delay')) == 0
+      && fenceDevices('node1')[0].maxDelay == fenceDevices('node2')[0].maxDelay
+      && fenceDevices('node1')[0].minDelay == fenceDevices('node2')[0].minDelay
+    nudge: {ko: 두 노드가 동시에 서로를 펜싱하면 어느 쪽이 살아남습니까?, en: "If both nodes fence each other at once, which one survives?"}
+    diagnosis:
+      ko: 두 노드의 지연이 같으므로, node1의 펜싱만 지연해 승자를 정합니다.
+      en: Neither node has a head start, so delay only the fencing of node1.
+    command:
+      machine: node1
+      type: |-
+        pcs stonith update fact(fenceDevices('node1')[0].id) pcmk_delay_base=5s pcmk_delay_max= delay=
+        pcs stonith update fact(fenceDevices('node2')[0].id) pcmk_delay_base= pcmk_delay_max= delay=
+  - goal: again
+    nudge:
+      ko: 다시 통신이 끊기면 디스크를 마운트하기 전에 무엇이 일어나야 합니까?
+      en: After the next split, what must happen before the disk is mounted?
+    diagnosis:
+      ko: 한 노드만 펜스 레이스에서 이기고, 마운트는 그 펜싱이 끝날 때까지 기다려야 합니다.
+      en: Exactly one node must win the fence race, and the mount must wait for that fencing.
+    command: {machine: node1, type: pcs stonith config; pcs property}
 
 promises:
   - id: again

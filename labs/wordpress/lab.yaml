@@ -214,7 +214,7 @@ hints:
     each: *nodes
     when: '!machines.$node.running && !machines.$node.booting'
     nudge: &status {ko: pcs status를 확인합니다., en: Check pcs status.}
-    diagnosis: {ko: fence_scsi는 노드의 전원을 다시 켜지 않습니다., en: fence_scsi does not power a node on again.}
+    diagnosis: {ko: "$node 노드가 꺼져 있으며, 스스로 다시 켜지지 않습니다.", en: "$node is powered off, and doesn't come back by itself."}
     command: {machine: host, type: virsh start $node}
   - goal: cluster
     when: "!(machines.node1.cluster.name in ['', 'wordpress-srv'])"
@@ -227,7 +227,9 @@ hints:
     diagnosis: {ko: 노드를 인증한 뒤 클러스터를 만듭니다., en: 'Authenticate the nodes, then set up the cluster.'}
     command:
       machine: node1
-      type: pcs host auth -u hacluster -p centos node{1..3}.example.com; pcs cluster setup wordpress-srv node{1..3}.example.com --enable --start --wait=90
+      type: |-
+        pcs host auth -u hacluster -p centos node{1..3}.example.com
+        pcs cluster setup wordpress-srv node{1..3}.example.com --enable --start --wait=90
   - goal: cluster
     when: "!['node1', 'node2', 'node3'].all(n, machines[n].cluster.running && machines[n].units.pacemaker.enabled)"
     nudge: *status
@@ -269,7 +271,10 @@ hints:
     diagnosis: {ko: 권한은 역할에 주고 역할은 사용자에게 줍니다., en: 'Permissions are given to a role, and the role to a user.'}
     command:
       machine: node1
-      type: pcs acl role create operator-role write xpath /cib; pcs acl user create operator; pcs acl role assign operator-role to user operator
+      type: |-
+        pcs acl role create operator-role write xpath /cib
+        pcs acl user create operator
+        pcs acl role assign operator-role to user operator
   - goal: operator
     when: property('enable-acl') != 'true'
     nudge: *acl
@@ -283,7 +288,9 @@ hints:
     diagnosis: {ko: 알림에는 스크립트를 지정하고 수신자에는 로그 파일을 지정합니다., en: 'The alert names the script, and its recipient names the log file.'}
     command:
       machine: node1
-      type: pcs alert create id=pcs-alert path=/var/lib/pacemaker/alert_file.sh; pcs alert recipient add pcs-alert value=/var/log/pcs-alert.log
+      type: |-
+        pcs alert create id=pcs-alert path=/var/lib/pacemaker/alert_file.sh
+        pcs alert recipient add pcs-alert value=/var/log/pcs-alert.log
   - goal: alert
     nudge: {ko: 각 노드에서 ls -l /var/log/pcs-alert.log를 실행합니다., en: Run ls -l /var/log/pcs-alert.log on each node.}
     diagnosis:
@@ -291,9 +298,12 @@ hints:
       en: The script runs on each node as hacluster, which cannot create files in /var/log.
     command:
       machine: node1
-      type: >-
-        for n in node{1..3}; do ssh $n 'install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh;
-        touch /var/log/pcs-alert.log; chown hacluster:haclient /var/log/pcs-alert.log'; done
+      type: |-
+        for n in node{1..3}; do
+          ssh $n install -m 755 /usr/share/pacemaker/alerts/alert_file.sh.sample /var/lib/pacemaker/alert_file.sh
+          ssh $n touch /var/log/pcs-alert.log
+          ssh $n chown hacluster:haclient /var/log/pcs-alert.log
+        done
 
   - goal: servers
     when: "!['node1', 'node2', 'node3'].all(n, ['httpd', 'php-fpm', 'php-mysqlnd', 'mariadb-server'].all(p, p in machines[n].packages))"
@@ -319,13 +329,21 @@ hints:
     diagnosis: {ko: 서비스를 넘겨받을 모든 노드에서 포트가 열려 있어야 합니다., en: The port must be open on every node that may take over.}
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'firewall-cmd --permanent --add-service=http; firewall-cmd --reload'; done"}
   - goal: servers
-    when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/httpd/conf.d/server-status.conf').contains('SetHandler server-status'))"
-    nudge: {ko: 각 노드에서 /etc/httpd/conf.d/server-status.conf를 확인합니다., en: Read /etc/httpd/conf.d/server-status.conf on each node.}
+    each: [node1, node2, node3]
+    when: "!file('$node', '/etc/httpd/conf.d/server-status.conf').contains('SetHandler server-status')"
+    nudge:
+      ko: $node의 /etc/httpd/conf.d/server-status.conf를 읽어 봅니다.
+      en: Read /etc/httpd/conf.d/server-status.conf on $node.
     diagnosis: {ko: 에이전트는 상태 페이지로 서버를 감시합니다., en: The agent monitors the server through its status page.}
     command:
-      machine: node1
-      type: >-
-        for n in node{1..3}; do ssh $n 'printf "<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n" > /etc/httpd/conf.d/server-status.conf'; done
+      machine: $node
+      type: |-
+        cat > /etc/httpd/conf.d/server-status.conf <<EOF
+        <Location /server-status>
+        SetHandler server-status
+        Require local
+        </Location>
+        EOF
   - goal: servers
     when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/httpd/conf/httpd.conf').matches('(?m)^DocumentRoot .?/wp/html'))"
     nudge: {ko: 각 노드에서 grep DocumentRoot /etc/httpd/conf/httpd.conf를 실행합니다., en: Run grep DocumentRoot /etc/httpd/conf/httpd.conf on each node.}
@@ -335,39 +353,44 @@ hints:
     when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/my.cnf.d/mariadb-server.cnf').matches('(?m)^datadir *= */wp/mysql'))"
     nudge: {ko: 각 노드에서 grep -r datadir /etc/my.cnf.d를 실행합니다., en: Run grep -r datadir /etc/my.cnf.d on each node.}
     diagnosis:
-      ko: 설정 파일은 이름 순서로 읽고 마지막 값이 적용됩니다. 노드의 로컬 디스크에 저장한 글은 페일오버할 때 따라가지 않습니다.
-      en: The files are read in alphabetical order, and the last value wins. Posts on a node's local disk stay behind in a failover.
+      ko: 게시물이 함께 옮겨 가려면 마지막으로 읽히는 datadir가 /wp/mysql이어야 합니다.
+      en: The posts move with the group only if the datadir that is read last is /wp/mysql.
     command:
       machine: node1
-      type: >-
-        for n in node{1..3}; do ssh $n 'sed -i "s#^datadir=.*#datadir=/wp/mysql#" /etc/my.cnf.d/mariadb-server.cnf'; done; pcs resource restart wp_db
+      type: |-
+        for n in node{1..3}; do ssh $n 'sed -i "s#^datadir=.*#datadir=/wp/mysql#" /etc/my.cnf.d/mariadb-server.cnf'; done
+        pcs resource restart wp_db
   - goal: servers
+    each: [node1, node2, node3]
     when: >-
-      enforcesLabels && !['node1', 'node2', 'node3'].all(n, ['/wp/html(/.*)? ', '/wp/mysql(/.*)? '].all(rule,
-      file(n, '/etc/selinux/targeted/contexts/files/file_contexts.local').contains(rule)))
-    nudge: {ko: 각 노드에서 matchpathcon /wp/html /wp/mysql을 실행합니다., en: Run matchpathcon /wp/html /wp/mysql on each node.}
+      enforcesLabels
+      && !['/wp/html(/.*)? ', '/wp/mysql(/.*)? '].all(rule, file('$node', '/etc/selinux/targeted/contexts/files/file_contexts.local').contains(rule))
+    nudge: {ko: $node에서 matchpathcon /wp/html /wp/mysql 출력을 확인합니다., en: Check matchpathcon /wp/html /wp/mysql on $node.}
     diagnosis:
-      ko: 레이블은 볼륨을 따라가지만, 레이블을 정하는 semanage fcontext 규칙은 노드마다 따로 있습니다.
-      en: Labels travel with the volume, but each node has its own semanage fcontext rules that prescribe them.
+      ko: 레이블은 볼륨과 함께 옮겨 가지만, 레이블 규칙은 노드마다 필요합니다.
+      en: Labels travel with the volume, but each node needs its own rules for them.
     command:
-      machine: node1
-      type: >-
-        for n in node{1..3}; do ssh $n 'dnf -y install policycoreutils-python-utils;
-        semanage fcontext -a -t httpd_sys_rw_content_t "/wp/html(/.*)?";
-        semanage fcontext -a -t mysqld_db_t "/wp/mysql(/.*)?"'; done
+      machine: $node
+      type: |-
+        dnf -y install policycoreutils-python-utils
+        semanage fcontext -a -t httpd_sys_rw_content_t '/wp/html(/.*)?'
+        semanage fcontext -a -t mysqld_db_t '/wp/mysql(/.*)?'
 
   - goal: volume
     when: >-
       'wp-vg' in lvm('node1').vgs && [lvm('node1').vgs['wp-vg'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
       && size(resources('Filesystem')) == 0
     nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
-    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    diagnosis: &type-why
+      ko: 파일 시스템이 XFS가 아니며, 포맷하면 파일이 지워지므로 복사해 두었다가 복원합니다.
+      en: The file system isn't XFS, and formatting erases it, so copy its files away and back.
     command:
       machine: node1
-      type: >-
-        vgchange -ay wp-vg;
-        lv=/dev/wp-vg/wp-lv; copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+      type: |-
+        vgchange -ay wp-vg
+        lv=/dev/wp-vg/wp-lv
+        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt
   - goal: volume
     when: >-
       'wp-vg' in lvm('node1').vgs && [lvm('node1').vgs['wp-vg'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -376,19 +399,19 @@ hints:
     diagnosis: *type-why
     command:
       machine: runs(LVM-activate)
-      type: >-
-        pcs resource disable resource(Filesystem) --wait=120 &&
-        lv=/dev/wp-vg/wp-lv && copy=$(mktemp -d) && mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
-        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
-        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
+      type: |-
+        pcs resource disable resource(Filesystem) --wait=120
+        lv=/dev/wp-vg/wp-lv
+        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt
+        pcs resource update resource(Filesystem) fstype=xfs
+        pcs resource enable resource(Filesystem) --wait=120
   - goal: volume
-    when: "!['node1', 'node2', 'node3'].all(n, lvm(n).systemId != '')"
-    nudge: {ko: 각 노드에서 lvm systemid를 실행합니다., en: Run lvm systemid on each node.}
+    each: [node1, node2, node3]
+    when: lvm('$node').systemId == ''
+    nudge: {ko: $node에서 lvm systemid 출력을 확인합니다., en: Check lvm systemid on $node.}
     diagnosis: {ko: 시스템 ID가 있어야 볼륨 그룹을 한 번에 한 노드만 소유합니다., en: System IDs make a volume group belong to one node at a time.}
-    command:
-      machine: node1
-      type: >-
-        for n in node{1..3}; do ssh $n 'sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
+    command: {machine: $node, type: sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf}
   - goal: volume
     when: "!('wp-vg' in lvm('node1').vgs)"
     nudge: &vgs {ko: node1에서 vgs --foreign -o+systemid와 lsblk -f를 실행합니다., en: Run vgs --foreign -o+systemid and lsblk -f on node1.}
@@ -411,7 +434,14 @@ hints:
     when: "'wp-vg' in lvm('node1').vgs && !('wp-lv' in lvm('node1').vgs['wp-vg'].lvs && lvm('node1').vgs['wp-vg'].lvs['wp-lv'].filesystem != '')"
     nudge: *vgs
     diagnosis: {ko: 논리 볼륨 wp-lv와 그 위의 파일 시스템이 필요합니다., en: The logical volume wp-lv needs to exist and hold a file system.}
-    command: {machine: node1, type: lvcreate -l 100%FREE -n wp-lv wp-vg; vgchange -ay wp-vg; mkfs.xfs /dev/wp-vg/wp-lv; vgchange -an wp-vg; pcs resource refresh}
+    command:
+      machine: node1
+      type: |-
+        lvcreate -l 100%FREE -n wp-lv wp-vg
+        vgchange -ay wp-vg
+        mkfs.xfs /dev/wp-vg/wp-lv
+        vgchange -an wp-vg
+        pcs resource refresh
   - goal: volume
     when: size(resources('LVM-activate')) == 0
     nudge: *status
@@ -429,16 +459,18 @@ hints:
     diagnosis: {ko: WordPress는 볼륨을 마운트한 노드에서 풀어야 합니다., en: Unpack WordPress on the node that has mounted the volume.}
     command:
       machine: runs(Filesystem directory=/wp)
-      type: >-
-        mkdir -p /wp/html /wp/mysql; curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C /wp/html;
-        chown -R apache:apache /wp/html; chown mysql:mysql /wp/mysql
+      type: |-
+        mkdir -p /wp/html /wp/mysql
+        curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C /wp/html
+        chown -R apache:apache /wp/html
+        chown mysql:mysql /wp/mysql
   - goal: group
     when: &mislabelled >-
       label(runs('Filesystem'), '/wp/html/index.php').matches('^(unlabeled|default)_t') || label(runs('Filesystem'), '/wp/mysql').matches('^(unlabeled|default)_t')
     nudge: &labels {ko: /wp를 마운트한 노드에서 ls -Z /wp와 ausearch -m avc를 실행합니다., en: Run ls -Z /wp and ausearch -m avc on the node that has mounted it.}
     diagnosis: &labels-why
-      ko: 새 파일 시스템에는 레이블이 없어 SELinux가 서버의 접근을 거부합니다. 규칙은 restorecon을 실행해야 파일에 적용됩니다.
-      en: A new file system has no labels, so SELinux denies the servers access. The rules take effect when restorecon applies them.
+      ko: 볼륨의 파일에 알맞은 SELinux 레이블이 없으며, 규칙은 restorecon을 실행해야 적용됩니다.
+      en: Files on the volume lack their SELinux labels, which only restorecon applies.
     command: &relabel {machine: runs(Filesystem directory=/wp), type: restorecon -R /wp}
   - goal: group
     when: size(resources('IPaddr2')) == 0
@@ -462,13 +494,17 @@ hints:
     diagnosis:
       ko: 다섯 리소스가 모두 wp_group에 있어야 하고, 서버는 파일 시스템 다음에 시작해야 합니다.
       en: All five resources belong in wp_group, with the servers after the file system.
-    command: {machine: node1, type: pcs resource group add wp_group resource(LVM-activate); pcs resource group add wp_group resource(Filesystem) resource(IPaddr2) wp_db wp_web --after resource(LVM-activate)}
+    command:
+      machine: node1
+      type: |-
+        pcs resource group add wp_group resource(LVM-activate)
+        pcs resource group add wp_group resource(Filesystem) resource(IPaddr2) wp_db wp_web --after resource(LVM-activate)
   - goal: group
     when: cib('node1', "//node_state//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
     nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
     diagnosis:
-      ko: 실패 기록은 원인을 고친 뒤 지워야 합니다. /wp/mysql의 소유자가 mysql인지도 확인합니다.
-      en: A recorded failure must be cleaned up once its cause is fixed. Also make sure that mysql owns /wp/mysql.
+      ko: 기록된 실패는 지워야 하며, 그 전에 /wp/mysql의 소유자가 mysql이어야 합니다.
+      en: A recorded failure must be cleaned up, and mysql must own /wp/mysql before that.
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'mountpoint -q /wp && install -d -o mysql -g mysql /wp/mysql'; done; pcs resource cleanup"}
   - goal: group
     when: "!resources('wp_group').exists(r, score(meta(r.id, 'resource-stickiness')) > 0)"
@@ -476,7 +512,17 @@ hints:
     diagnosis: {ko: 복구된 노드로 그룹이 페일백하면 서비스가 한 번 더 중단됩니다., en: Failing back to a recovered node interrupts the service a second time.}
     command: {machine: node1, type: pcs resource defaults update resource-stickiness=100}
 
-  - {goal: database, when: *mislabelled, nudge: *labels, diagnosis: *labels-why, command: *relabel}
+  - goal: database
+    when: >-
+      label(runs('Filesystem'), '/wp/html/index.php').matches('^(unlabeled|default)_t')
+      || label(runs('Filesystem'), '/wp/mysql').matches('^(unlabeled|default)_t')
+    nudge:
+      ko: /wp를 마운트한 노드에서 ls -Z /wp와 ausearch -m avc를 실행합니다.
+      en: Run ls -Z /wp and ausearch -m avc on the node that has mounted it.
+    diagnosis:
+      ko: 볼륨의 파일에 알맞은 SELinux 레이블이 없으며, 규칙은 restorecon을 실행해야 적용됩니다.
+      en: Files on the volume lack their SELinux labels, which only restorecon applies.
+    command: {machine: runs(Filesystem directory=/wp), type: restorecon -R /wp}
   - goal: database
     when: >-
       !["'wordpress'", "'wp'", "'centos'"].all(value, file(runs('wp_web'), '/wp/html/wp-config.php').contains(value))
@@ -504,8 +550,8 @@ hints:
       file(runs('wp_db'), '/wp/mysql/wordpress/wp_options.ibd') != '' && !file(runs('wp_db'), '/wp/mysql/wordpress/wp_options.ibd').contains('http://192.168.90.250')
     nudge: {ko: 첫 페이지의 링크가 어느 주소를 가리키는지 확인합니다., en: Check which address the links on the front page use.}
     diagnosis:
-      ko: WordPress는 설치할 때 접속한 주소를 기억합니다. 노드의 주소는 그 노드가 멈추면 쓸 수 없습니다.
-      en: WordPress remembers the address that it was installed from. A node's own address is lost with that node.
+      ko: WordPress는 설치할 때의 주소를 기억하므로, 그 주소가 가상 IP여야 합니다.
+      en: WordPress remembers the address that it was installed from, which must be the virtual IP.
     command:
       machine: runs(wp_db)
       type: mysql wordpress -e "update wp_options set option_value='http://192.168.90.250' where option_name in ('siteurl', 'home')"
@@ -516,9 +562,61 @@ hints:
       en: Choose Log In, then Add New Post. If you installed as admin / centos, curl can post too.
     command:
       machine: node4
-      type: >-
-        curl -sc jar -d 'log=admin&pwd=centos' http://192.168.90.250/wp-login.php;
+      type: |-
+        curl -sc jar -d 'log=admin&pwd=centos' http://192.168.90.250/wp-login.php
         curl -sb jar -d 'post_title=Still+here&content=Written+before+the+failover' http://192.168.90.250/wp-admin/post-new.php
+
+  - goal: [database, power, weaknesses]
+    each: [LVM-activate vgname=wp-vg, Filesystem directory=/wp, IPaddr2 ip=192.168.90.250, wp_db, wp_web]
+    when: >-
+      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+  - goal: [return, power, weaknesses]
+    each: [node1, node2, node3]
+    when: >-
+      machines.$node.firewall.runtime.exists(service, !(service in machines.$node.firewall.permanent))
+      || machines.$node.firewall.runtimePorts.exists(port, !(port in machines.$node.firewall.permanentPorts))
+    nudge:
+      ko: $node에서 firewall-cmd --list-all의 출력을 --permanent가 있을 때와 없을 때 비교합니다.
+      en: On $node, compare firewall-cmd --list-all with and without --permanent.
+    diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
+    command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [power, weaknesses]
+    when: same(option('no-quorum-policy'), 'ignore')
+    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    diagnosis:
+      ko: no-quorum-policy가 ignore이면 쿼럼을 잃은 쪽도 리소스를 실행합니다.
+      en: With no-quorum-policy=ignore, a side without quorum runs resources too.
+    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
+  - goal: weaknesses
+    each: [node1, node2, node3]
+    when: >-
+      machines.$node.running && (file('$node', '/sys/fs/selinux/enforce').startsWith('0')
+      || file('$node', '/etc/selinux/config').matches('(?m)^SELINUX=(permissive|disabled)'))
+    nudge: {ko: $node에서 getenforce와 /etc/selinux/config를 확인합니다., en: Check getenforce and /etc/selinux/config on $node.}
+    diagnosis: {ko: "SELinux는 지금도, 재부팅한 뒤에도 enforcing 모드여야 합니다.", en: SELinux must be enforcing both now and after a reboot.}
+    command:
+      machine: $node
+      type: |-
+        sed -i 's/^SELINUX=.*/SELINUX=enforcing/' /etc/selinux/config
+        setenforce 1
+  - goal: return
+    nudge: {ko: 돌아온 노드가 그룹을 다시 가져갈 이유가 있습니까?, en: Has the returning node any reason to take the group back?}
+    diagnosis:
+      ko: 그 노드는 스스로 합류해야 하고, 그 위치 점수는 그룹의 stickiness보다 작아야 합니다.
+      en: It must rejoin by itself, with a location score below the group's stickiness.
+    command: {machine: node1, type: crm_simulate -sL}
+  - goal: power
+    nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
+    diagnosis:
+      ko: 페이지와 게시물은 /wp에, 패키지와 설정 파일, php-fpm은 노드마다 있어야 합니다.
+      en: Pages and posts must be on /wp, and packages, configuration files and php-fpm on every node.
+    command: {machine: node1, type: pcs status --full}
 
 exam:
   - id: return
