@@ -536,3 +536,136 @@ unlabelled-database:
     With the right owner, a database seems able to use a new volume.
     But a new file system has no labels, so SELinux denies it access.
     Run `restorecon -R` on the data directory, on the node that has mounted the volume, and clean up the failures.
+
+monitors-disabled:
+  when: cib('node1', "//primitive[@class!='stonith']//op[@name='monitor'][@enabled='false']")
+  review: no-monitor
+  ko: >-
+    monitor를 끄면 실패가 표시되지 않아 좋아 보입니다.
+    그러나 클러스터는 monitor로만 장애를 발견하므로 복구도 하지 못합니다.
+    monitor를 다시 켜십시오.
+  en: >-
+    With its monitor disabled, a resource never shows a failure.
+    But then the cluster can't find one either, and recovers nothing.
+    Enable the monitor.
+
+cloned-filesystem:
+  when: >-
+    cib('node1', "//clone//primitive[@type='Filesystem']//nvpair[@name='fstype'][@value='xfs' or @value='ext4']")
+  ko: >-
+    클론으로 만들면 어느 노드든 넘겨받을 수 있을 것 같습니다.
+    그러나 클론은 모든 노드에서 동시에 실행되고, 이 파일 시스템은 한 노드만 마운트할 수 있습니다.
+    일반 그룹도 페일오버합니다.
+  en: >-
+    A clone seems to let any node take over.
+    But it runs on all nodes at once, and only one may mount this file system.
+    A plain group fails over too.
+
+one-system-id:
+  when: lvm('node1').systemId != '' && lvm('node1').systemId in [lvm('node2').systemId, lvm('node3').systemId]
+  ko: >-
+    볼륨을 공유하므로 시스템 ID도 같아야 할 것 같습니다.
+    그러나 ID가 같은 노드는 모두 소유자여서 동시에 활성화할 수 있습니다.
+    노드마다 다른 ID를 주십시오.
+  en: >-
+    Nodes that share a volume seem to need one system ID.
+    But then each of them is its owner, and may activate it.
+    Give each node its own.
+
+system-id-too-late:
+  ko: >-
+    `lvm.conf`에 시스템 ID를 설정하면 모든 볼륨 그룹이 보호될 것 같습니다.
+    그러나 소유자는 볼륨 그룹을 만들 때 정해지는데, 이 그룹에는 소유자가 없습니다.
+    `vgchange`로 지정하십시오.
+  en: >-
+    Setting the system ID in `lvm.conf` seems to protect every volume group.
+    But a group gets its owner when it is created, and this one has none.
+    Give it one with `vgchange`.
+
+finite-colocation:
+  ko: >-
+    코로케이션 점수가 크면 충분할 것 같습니다.
+    그러나 유한한 점수는 선호일 뿐이어서 다른 점수에 밀릴 수 있습니다.
+    규칙이 되는 것은 `INFINITY`와 `-INFINITY`뿐입니다.
+  en: >-
+    A large colocation score seems enough.
+    But a finite score is only a preference, which other scores can outweigh.
+    Only `INFINITY` or `-INFINITY` makes it a rule.
+
+order-without-colocation:
+  ko: >-
+    차례로 시작하는 리소스는 같은 노드에서 실행될 것 같습니다.
+    그러나 순서 제약 조건은 시점만 정하고 위치는 정하지 않습니다.
+    코로케이션도 추가하십시오.
+  en: >-
+    Resources that start in order seem to belong on one node.
+    But an order says only when, not where.
+    Add a colocation too.
+
+optional-order:
+  ko: >-
+    `Optional`도 순서를 정해 주는 것 같습니다.
+    그러나 두 리소스가 마침 함께 시작할 때만 적용됩니다.
+    필요한 리소스를 기다리게 하려면 필수 순서를 쓰십시오.
+  en: >-
+    An `Optional` order looks like any other.
+    But it counts only when both resources happen to start together.
+    Make it mandatory.
+
+firewall-stopped:
+  when: >-
+    machines.exists(n, machines[n].running && !machines[n].booting && machines[n].units.firewalld.enabled
+    && !machines[n].units.firewalld.active)
+  command: stop firewalld
+  ko: >-
+    firewalld를 중지하면 곧바로 모든 연결이 허용됩니다.
+    그러나 다음 부팅 때 규칙과 함께 돌아옵니다.
+    방화벽은 켜 두고, 서비스를 영구히 허용하십시오.
+  en: >-
+    Stopping firewalld lets everything through at once.
+    But it returns with its rules at the next boot.
+    Keep it running, and admit the service permanently.
+
+started-not-enabled:
+  ko: >-
+    지금 실행 중인 서비스는 완성된 것처럼 보입니다.
+    그러나 시작한다고 부팅할 때도 시작되는 것은 아닙니다.
+    enable도 하십시오.
+  en: >-
+    A service that runs now looks finished.
+    But starting it doesn't make it start at boot.
+    Enable it too.
+
+open-target:
+  when: >-
+    machines.exists(n, file(n, '/etc/target/saveconfig.json').contains('"generate_node_acls": 1'))
+  ko: >-
+    모든 이니시에이터를 허용하면 로그인 거부가 사라집니다.
+    그러나 포털에 닿는 어떤 머신이든 클러스터의 디스크에 접근할 수 있습니다.
+    노드마다 ACL로 허용하십시오.
+  en: >-
+    Admitting every initiator makes a refused login go away.
+    But any machine that reaches the portal can then get at the cluster's disks.
+    Admit each node by an ACL of its own.
+
+ramdisk:
+  review: volatile-storage
+  command: ramdisk create
+  ko: >-
+    램디스크는 다른 백스토어처럼 작동하고 파일도 필요 없습니다.
+    그러나 데이터가 메모리에만 있어 서버를 재부팅하면 사라집니다.
+    데이터는 파일이나 디스크에 두십시오.
+  en: >-
+    A ramdisk works like any other backstore, and needs no file.
+    But its data is only in memory, and is gone when the server reboots.
+    Keep the data in a file or on a disk.
+
+ticket-frozen:
+  ko: >-
+    `loss-policy=freeze`는 티켓을 잃어도 서비스를 안전하게 유지하는 방법처럼 보입니다.
+    그러나 티켓을 얻은 사이트도 서비스를 시작하므로 두 곳에서 실행됩니다.
+    티켓을 잃은 사이트는 서비스를 중지해야 합니다.
+  en: >-
+    `loss-policy=freeze` looks like a safe way to keep the service up when the ticket is lost.
+    But that site then goes on running it, while the site that gets the ticket starts it too.
+    A site that loses the ticket must stop the service.

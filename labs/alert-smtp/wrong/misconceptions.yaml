@@ -21,3 +21,10 @@
   explains: [mail, node-lost, other-node-lost]
   attempts:
     - from: wrong/not-started.sh
+
+- common: started-not-enabled
+  when: >-
+    ['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].units.postfix.active && !machines[n].units.postfix.enabled)
+  explains: [mail, restart]
+  attempts:
+    - append: node3# systemctl disable postfix

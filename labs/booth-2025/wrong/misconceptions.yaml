@@ -7,17 +7,10 @@
   attempts:
     - without: node3# pcs constraint ticket
 
-- when: >-
+- common: ticket-frozen
+  when: >-
     ['node1', 'node3'].exists(n,
     lossPolicy(n, 'IPaddr2|IPaddr ip=192.168.10.250', cibValue(n, '//rsc_ticket', 'ticket')) == 'freeze')
-  ko: >-
-    `loss-policy=freeze`는 티켓을 잃어도 서비스를 끊지 않는 안전한 방법처럼 보입니다.
-    그러나 티켓을 잃은 사이트가 서비스를 계속 실행하는 동안, 티켓을 받은 사이트도 서비스를 시작합니다.
-    티켓을 잃은 사이트는 서비스를 중지해야 합니다.
-  en: >-
-    `loss-policy=freeze` looks like a safe way to keep the service up when the ticket is lost.
-    But that site then goes on running it, while the site that gets the ticket starts it too.
-    A site that loses the ticket must stop the service.
   explains: [service]
   attempts:
     - replace:

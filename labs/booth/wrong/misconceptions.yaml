@@ -24,3 +24,15 @@
   explains: [fencing]
   attempts:
     - append: node1# pcs property set stonith-enabled=false
+
+- common: ticket-frozen
+  when: >-
+    ['node1', 'node3'].exists(n, lossPolicy(n, 'app', 'webticket') == 'freeze')
+  explains: [ticket, site-cut-off]
+  attempts:
+    - replace: {loss-policy=stop: loss-policy=freeze}
+
+- common: not-enabled-at-boot
+  explains: [clusters, restart]
+  attempts:
+    - append: node3# pcs cluster disable --all

@@ -22,3 +22,10 @@
   explains: [names, link]
   attempts:
     - from: wrong/outside-network.sh
+
+- common: started-not-enabled
+  when: >-
+    ['node1', 'node2', 'node3'].exists(n, machines[n].units.pcsd.active && !machines[n].units.pcsd.enabled)
+  explains: [boot, cold-restart]
+  attempts:
+    - append: node2# systemctl disable pcsd

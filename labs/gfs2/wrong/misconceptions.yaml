@@ -37,3 +37,16 @@
   explains: [filesystem]
   attempts:
     - from: wrong/other-cluster.sh
+
+- common: optional-order
+  when: >-
+    cib('node1', "//rsc_order[@then=//clone[.//@type='LVM-activate']/@id][@kind='Optional']")
+    && !waitsFor('LVM-activate', 'heartbeat:lvmlockd')
+  explains: [mounted]
+  attempts:
+    - replace: {then gfs2_vg-clone: then gfs2_vg-clone kind=Optional}
+
+- common: fencing-off
+  explains: [fencing]
+  attempts:
+    - append: node1# pcs property set stonith-enabled=false

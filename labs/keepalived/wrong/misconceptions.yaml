@@ -45,3 +45,10 @@
   explains: [serve]
   attempts:
     - from: wrong/small-weight.sh
+
+- common: started-not-enabled
+  when: >-
+    ['node1', 'node2'].exists(n, machines[n].units.haproxy.active && !machines[n].units.haproxy.enabled)
+  explains: [proxy]
+  attempts:
+    - append: node2# systemctl disable haproxy

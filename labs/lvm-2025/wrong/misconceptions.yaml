@@ -14,3 +14,13 @@
   explains: [safe]
   attempts:
     - append: node1# pcs property set stonith-enabled=false
+
+- common: cloned-filesystem
+  explains: [mounted]
+  attempts:
+    - append: node3# pcs resource clone sdc_group
+
+- common: monitors-disabled
+  explains: [review, weaknesses]
+  attempts:
+    - append: node3# pcs resource update sdc_fs op monitor interval=20s enabled=false

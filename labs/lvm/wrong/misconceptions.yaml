@@ -1,12 +1,12 @@
-- when: lvm('node3').systemId != '' && lvm('node3').vgs.ha_lvm_vg_sdc.systemId == ''
-  ko: >-
-    `lvm.conf`에 시스템 ID를 설정하면 모든 볼륨 그룹이 보호될 것 같습니다.
-    그러나 소유자는 볼륨 그룹을 만들 때 기록되며, 이 그룹에는 소유자가 없습니다.
-    `vgchange`로 소유자를 지정하십시오.
-  en: >-
-    Setting the system ID in `lvm.conf` seems to protect every volume group.
-    But a group gets its owner when it is created, and this one has none.
-    Give it one with `vgchange`.
+- common: one-system-id
+  explains: [identity]
+  attempts:
+    - append: |
+        node1-2# sed -i 's/^.*system_id_source = .*/system_id_source = "lvmlocal"/' /etc/lvm/lvm.conf
+        node1-2# echo 'local { system_id = "ha_cluster_lab" }' > /etc/lvm/lvmlocal.conf
+
+- common: system-id-too-late
+  when: lvm('node3').systemId != '' && lvm('node3').vgs.ha_lvm_vg_sdc.systemId == ''
   explains: [volume]
   attempts:
     - from: wrong/late-id.sh
@@ -26,3 +26,13 @@
   explains: [fencing]
   attempts:
     - append: node1# pcs property set stonith-enabled=false
+
+- common: cloned-filesystem
+  explains: [group, weaknesses]
+  attempts:
+    - append: node3# pcs resource clone ha_sdc_group
+
+- common: monitors-disabled
+  explains: [weaknesses]
+  attempts:
+    - append: node3# pcs resource update ha_fs_sdc op monitor interval=20s enabled=false

@@ -13,16 +13,9 @@
   attempts:
     - from: wrong/colocation-only.sh
 
-- when: >-
+- common: order-without-colocation
+  when: >-
     waitsFor('mysql_srv', 'mysql_vip') && !cib('node3', "//rsc_colocation[.//@*='mysql_srv']") && !follows('mysql_srv', 'mysql_vip')
-  ko: >-
-    주소 다음에 MySQL을 시작하면 같은 노드에서 실행될 것 같습니다.
-    그러나 순서 제약 조건은 시점만 정하고 위치는 정하지 않으므로, 주소가 없는 노드에서 MySQL이 시작될 수 있습니다.
-    코로케이션도 추가하십시오.
-  en: >-
-    Starting MySQL after its address seems to put it beside that address.
-    But an order says only when, not where, so MySQL may start on a node without the address.
-    Add a colocation too.
   explains: [service, second]
   attempts:
     - from: wrong/order-only.sh
@@ -60,3 +53,39 @@
   attempts:
     - replace:
         order mysql_vip then mysql_srv: order mysql_srv then mysql_vip
+
+- common: runtime-firewall
+  when: >-
+    ['node2', 'node3'].exists(n, 'mysql' in machines[n].firewall.runtime
+    && !('mysql' in machines[n].firewall.permanent))
+  explains: [prepared, second]
+  attempts:
+    - append: node3# firewall-cmd --permanent --remove-service=mysql
+
+- common: firewall-stopped
+  explains: [prepared, second]
+  attempts:
+    - append: |
+        node3# firewall-cmd --permanent --remove-service=mysql
+        node3# systemctl stop firewalld
+
+- common: finite-colocation
+  when: >-
+    cib('node3', "//rsc_colocation[@rsc='mysql_srv'][@with-rsc='mysql_vip'][@score > 0][@score < 1000000]")
+    && !follows('mysql_srv', 'mysql_vip') && !follows('mysql_vip', 'mysql_srv')
+  explains: [service]
+  attempts:
+    - replace: {score=INFINITY: score=500}
+
+- common: optional-order
+  when: >-
+    cib('node3', "//rsc_order[@first='mysql_vip'][@then='mysql_srv'][@kind='Optional']")
+    && !waitsFor('mysql_srv', 'mysql_vip')
+  explains: [service, disable]
+  attempts:
+    - replace: {order mysql_vip then mysql_srv: order mysql_vip then mysql_srv kind=Optional}
+
+- common: fencing-off
+  explains: [fencing]
+  attempts:
+    - append: node1# pcs property set stonith-enabled=false

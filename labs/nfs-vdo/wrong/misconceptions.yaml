@@ -21,3 +21,23 @@
   explains: [group, reboot, weaknesses]
   attempts:
     - append: node1-3# systemctl enable nfs-server
+
+- common: firewall-stopped
+  explains: [group]
+  attempts:
+    - append: |
+        node2# firewall-cmd --permanent --remove-service={nfs,nfs3}
+        node2# systemctl stop firewalld
+
+- common: runtime-firewall
+  when: >-
+    ['node1', 'node2', 'node3'].exists(n, 'nfs' in machines[n].firewall.runtime
+    && !('nfs' in machines[n].firewall.permanent))
+  explains: [group]
+  attempts:
+    - append: node2# firewall-cmd --permanent --remove-service={nfs,nfs3}
+
+- common: fencing-off
+  explains: [group, fencing]
+  attempts:
+    - append: node1# pcs property set stonith-enabled=false

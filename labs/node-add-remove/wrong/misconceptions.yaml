@@ -32,3 +32,27 @@
   attempts:
     - without: node3.example.com
       append: node1# pcs node standby node3.example.com --wait
+
+- common: runtime-firewall
+  when: >-
+    'high-availability' in machines.node4.firewall.runtime
+    && !('high-availability' in machines.node4.firewall.permanent)
+  explains: [node4-ready, node4-reboot]
+  attempts:
+    - append: node4# firewall-cmd --permanent --remove-service=high-availability
+
+- when: >-
+    !machines.node3.cluster.configured && !reached('node3-removed')
+    && machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))
+  ko: >-
+    node3에서 클러스터를 삭제하면 그 노드가 제거된 것 같습니다.
+    그러나 다른 노드의 구성에는 남아 있어 여전히 그 표를 기대합니다.
+    남은 멤버에서 노드를 제거하십시오.
+  en: >-
+    Destroying the cluster on node3 seems to remove that node.
+    But the others still list it, and expect its vote.
+    Remove it on one of them.
+  explains: [node3-removed]
+  attempts:
+    - without: node3.example.com
+      append: node3# pcs cluster destroy --force

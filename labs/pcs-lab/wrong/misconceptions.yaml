@@ -27,3 +27,22 @@
   explains: [cluster]
   attempts:
     - from: wrong/other-nodes.sh
+
+- common: open-target
+  explains: [acls]
+  attempts:
+    - append: |
+        node2# targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1 set attribute generate_node_acls=1
+        node2# targetcli saveconfig
+
+- common: target-not-restored
+  explains: [boot, storage-reboot]
+  attempts:
+    - append: node2# systemctl disable target
+
+- common: runtime-firewall
+  when: >-
+    'iscsi-target' in machines.node2.firewall.runtime && !('iscsi-target' in machines.node2.firewall.permanent)
+  explains: [boot, storage-reboot]
+  attempts:
+    - append: node2# firewall-cmd --permanent --remove-service=iscsi-target

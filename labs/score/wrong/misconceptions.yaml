@@ -11,16 +11,9 @@
   attempts:
     - from: wrong/direction.sh
 
-- when: >-
+- common: finite-colocation
+  when: >-
     cib('node4', "//rsc_colocation[@rsc='B'][@with-rsc='A'][@score > 0][@score < 1000000]") && !follows('B', 'A')
-  ko: >-
-    점수가 높으면 두 리소스가 늘 함께 있을 것 같습니다.
-    그러나 유한한 점수는 선호일 뿐이어서 다른 점수에 밀릴 수 있습니다.
-    반드시 지키게 하려면 `INFINITY`여야 합니다.
-  en: >-
-    A high score seems enough to keep two resources together.
-    But any finite score is only a preference, which other scores can outweigh.
-    Only `INFINITY` makes it a rule.
   explains: [together]
   attempts:
     - replace:
@@ -40,16 +33,9 @@
     - replace:
         meta priority=50: priority=50 --force
 
-- when: >-
+- common: order-without-colocation
+  when: >-
     cib('node4', "//rsc_order[@first='A'][@then='B']") && !cib('node4', '//rsc_colocation')
-  ko: >-
-    순서로 묶은 리소스는 같은 노드에서 실행될 것 같습니다.
-    그러나 순서 제약은 언제 시작할지만 정하고, 어디서 실행할지는 정하지 않습니다.
-    함께 두려면 코로케이션 제약을 추가하십시오.
-  en: >-
-    Resources that start in order seem to belong on one node.
-    But an order only says when they start, and not where.
-    To keep them together, add a colocation.
   explains: [together]
   attempts:
     - replace:

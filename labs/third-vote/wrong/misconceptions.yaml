@@ -8,15 +8,8 @@
   attempts:
     - append: node1# pcs property set no-quorum-policy=ignore
 
-- when: machines.qdevice.units['corosync-qnetd'].active && !machines.qdevice.units['corosync-qnetd'].enabled
-  ko: >-
-    지금 투표하는 쿼럼 장치는 완성된 것처럼 보입니다.
-    그러나 부팅할 때 시작되지 않으므로, 재부팅하면 세 번째 표가 사라져 노드 하나의 장애도 견디지 못합니다.
-    자동 시작도 설정하십시오.
-  en: >-
-    A quorum device that votes now looks finished.
-    But it isn't started at boot, so after a reboot the cluster lacks its third vote and can't lose a node.
-    Enable it too.
+- common: started-not-enabled
+  when: machines.qdevice.units['corosync-qnetd'].active && !machines.qdevice.units['corosync-qnetd'].enabled
   explains: [provider, device-reboots]
   attempts:
     - from: wrong/not-enabled.sh

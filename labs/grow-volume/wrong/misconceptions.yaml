@@ -1,0 +1,15 @@
+- common: ramdisk
+  explains: [lun]
+  attempts:
+    - replace: {backstores/fileio create more /var/lib/iscsi_disks/more.img: backstores/ramdisk create more, fileio/more: ramdisk/more}
+
+- common: disk-not-in-devices-file
+  explains: [takeover]
+  attempts:
+    - from: wrong/one-node.sh
+
+- common: target-not-saved
+  when: size(machines.node4.target.backstores.filter(b, b.exported)) >= 2
+  explains: [lun]
+  attempts:
+    - without: saveconfig
