@@ -352,15 +352,16 @@ hints:
       machine: node1
       type: pcs constraint delete fact(cibValue('node1', "//rsc_location[@rsc='web_group' and @node!='node4.example.com'][@node][starts-with(@score, '-')]", 'id'))
   - goal: [power, weaknesses]
-    each: [LVM-activate for~web_group, Filesystem for~web_group, ocf ip=192.168.90.254, web_srv]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      resources('web_group').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node1
+      type: pcs resource update fact(resources('web_group').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: [power, reboot, weaknesses]
     each: [node1, node2, node3]
     when: file('$node', '/etc/fstab').matches(r'(?m)^[^#\n]*\s/var/www/html\s')

@@ -76,8 +76,7 @@ hints:
       type: |-
         drbdadm disconnect r0
         drbdadm connect --discard-my-data r0
-        sshpass -p centos ssh -o StrictHostKeyChecking=no node2 drbdadm adjust r0
-        sleep 20
+        sshpass -p centos ssh -o StrictHostKeyChecking=no node2 drbdadm adjust r0; sleep 20
   - goal: repaired
     each: [node1, node2]
     when: >-

@@ -203,8 +203,7 @@ hints:
       type: |-
         drbdadm disconnect r0
         drbdadm connect --discard-my-data r0
-        sshpass -p centos ssh -o StrictHostKeyChecking=no fact(runs('fs')) 'drbdadm disconnect r0; drbdadm connect r0'
-        sleep 5
+        sshpass -p centos ssh -o StrictHostKeyChecking=no fact(runs('fs')) 'drbdadm disconnect r0; drbdadm connect r0'; sleep 5
   - goal: recover
     when: reached('split') && file(runs('fs'), '/var/www/html/orders/1002') != '' && !file(runs('fs'), '/var/www/html/orders/1004').contains('1 lamp for Park')
     nudge: {ko: 사이트의 주문 1004를 처음 받은 주문과 비교합니다., en: Compare the site's order 1004 with the one that was taken.}

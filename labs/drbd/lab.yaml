@@ -206,15 +206,16 @@ hints:
       en: Either one erases what was there, so go back to before that command.
     command: {machine: node1, type: pcs status}
   - goal: [power, weaknesses]
-    each: [Filesystem, website]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      resources('Filesystem|apache').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node1
+      type: pcs resource update fact(resources('Filesystem|apache').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: secondary
     nudge: {ko: Secondary의 DRBD가 내려가면 누가 알아차립니까?, en: Who notices when DRBD goes down on the Secondary?}
     diagnosis:

@@ -290,13 +290,12 @@ hints:
       en: Every node needs an enabled device with the right address, login and node name.
     command: {machine: node1, type: pcs stonith config}
   - goal: [frozen, split, weaknesses]
-    each: [LVM-activate, Filesystem]
-    when: resources('$node').exists(r, size(r.parents) > 0) && !same(meta('$node', 'interleave'), 'true')
+    when: resources('Filesystem').exists(r, size(r.parents) > 0) && !same(meta('Filesystem', 'interleave'), 'true')
     nudge: {ko: pcs resource config에서 클론의 메타 속성을 확인합니다., en: Check the clones' meta attributes in pcs resource config.}
     diagnosis:
       ko: interleave=true가 없으면 한 노드가 빠질 때 모든 노드에서 마운트가 재시작됩니다.
       en: Without interleave=true, the mount restarts on all nodes whenever one leaves.
-    command: {machine: node1, type: "pcs resource meta fact(resource('$node').parents[0]) interleave=true"}
+    command: {machine: node1, type: "pcs resource meta fact(resource('Filesystem').parents[0]) interleave=true"}
   - goal: [unfenced, split, weaknesses]
     each: [node1, node2, node3]
     when: file('$node', '/etc/dlm/dlm.conf').matches(r'(?m)^\s*enable_fencing\s*=\s*0')
@@ -312,15 +311,16 @@ hints:
     diagnosis: {ko: 클러스터만 마운트해야 하는 볼륨이 fstab에 있습니다., en: fstab lists a volume that only the cluster may mount.}
     command: {machine: $node, type: sed -i '\|\s/gfs2-share\s|d' /etc/fstab}
   - goal: [split, weaknesses]
-    each: [controld, heartbeat:lvmlockd, LVM-activate, Filesystem]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      resources('controld|lvmlockd|LVM-activate|Filesystem').exists(r, !r.operations.exists(op, op.name == 'monitor'
+      && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node1
+      type: pcs resource update fact(resources('controld|lvmlockd|LVM-activate|Filesystem').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s on-fail=fence
   - goal: [frozen, split]
     nudge: {ko: 한 노드가 빠지면 다른 노드의 마운트는 어떻게 됩니까?, en: What happens to the other nodes' mounts when one node is lost?}
     diagnosis:

@@ -65,8 +65,7 @@ hints:
         pcs resource refresh
         crm_resource --wait
         qemu-img convert -O raw /root/shop-backup.qcow2 /dev/sdb
-        pcs resource enable resource(VirtualDomain)
-        sleep 30
+        pcs resource enable resource(VirtualDomain); sleep 30
   - goal: prevented
     when: meta('VirtualDomain', 'requires') in ['quorum', 'nothing']
     nudge: {ko: pcs resource config에서 메타 속성을 확인합니다., en: Check the meta attributes in pcs resource config.}
@@ -86,15 +85,16 @@ hints:
       en: While stonith-enabled is false, the cluster takes a silent node for dead without fencing it.
     command: {machine: node1, type: pcs property set stonith-enabled=true}
   - goal: [once, weaknesses]
-    each: [VirtualDomain]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      resources('VirtualDomain').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node1
+      type: pcs resource update fact(resources('VirtualDomain').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: once
     nudge: {ko: 노드가 끊기면 게스트를 다시 시작하기 전에 무엇이 일어나야 합니까?, en: What must happen before the guest starts again after a split?}
     diagnosis:

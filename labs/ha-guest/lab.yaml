@@ -131,11 +131,9 @@ hints:
       type: |-
         pcs resource cleanup
         pcs node unstandby node1
-        pcs node standby node2
-        sleep 30
+        pcs node standby node2; sleep 30
         pcs node unstandby node2
-        pcs node standby node1
-        sleep 30
+        pcs node standby node1; sleep 30
   - goal: emptied
     nudge: {ko: 노드의 리소스를 모두 내보내는 명령은 무엇입니까?, en: Which command moves every resource off a node?}
     diagnosis: {ko: 스탠바이 노드는 리소스를 실행하지 않습니다., en: A node on standby runs no resource.}
@@ -162,15 +160,16 @@ hints:
       en: Not all ports for a migration to $node are open for good.
     command: {machine: $node, type: firewall-cmd --permanent --add-port=49152-49215/tcp; firewall-cmd --reload}
   - goal: [failure, weaknesses]
-    each: [VirtualDomain]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      resources('VirtualDomain').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node1
+      type: pcs resource update fact(resources('VirtualDomain').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: maintenance
     nudge: {ko: 게스트는 양방향 모두 재부팅 없이 옮겨 갈 수 있습니까?, en: Can the guest move in both directions without a reboot?}
     diagnosis:

@@ -147,8 +147,7 @@ hints:
       type: |-
         umount /srv
         iscsiadm -m discovery -t sendtargets -p 192.168.90.200 --login
-        iscsiadm -m session --rescan
-        sleep 2
+        iscsiadm -m session --rescan; sleep 2
         mount /dev/sdb /srv
   - goal: seamless
     nudge: {ko: 그룹은 역순으로 중지됩니다. LUN이 없어지는 순간에도 타깃에 접속할 수 있습니까?, en: A group stops in reverse order. Can the target still be reached when its LUN goes?}
@@ -166,15 +165,16 @@ hints:
     diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
     command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
   - goal: [power, weaknesses]
-    each: [iSCSITarget, iSCSILogicalUnit, IPaddr2]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      resources('iSCSITarget|iSCSILogicalUnit|IPaddr2').exists(r, !r.operations.exists(op, op.name == 'monitor'
+      && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node1, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node1
+      type: pcs resource update fact(resources('iSCSITarget|iSCSILogicalUnit|IPaddr2').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: [power, blackout]
     nudge: {ko: 타깃이 옮겨 가거나 재시작되는 동안 이니시에이터는 무엇을 봅니까?, en: What does an initiator see while the target moves or restarts?}
     diagnosis:

@@ -150,8 +150,7 @@ hints:
       type: |-
         nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24
         nmcli connection up eth0
-        pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) &&
-        sleep 10
+        pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) && sleep 10
   - goal: open
     when: >-
       size(resources('IPaddr2|IPaddr ip=192.168.90.200')) == 0 &&
@@ -167,8 +166,7 @@ hints:
       machine: node1
       type: |-
         systemctl disable --now httpd
-        pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group fact(resource('IPaddr2 ip=192.168.90.200').parents[0]) &&
-        sleep 10
+        pcs resource create web apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group fact(resource('IPaddr2 ip=192.168.90.200').parents[0]) && sleep 10
   - goal: open
     when: size(resources('postgresql|pgsql')) == 0 && size(resources('Filesystem')) > 0 && size(resources('apache|httpd')) > 0
     nudge: &who-starts-db {ko: 데이터베이스는 누가 시작합니까?, en: Who starts the database?}
@@ -177,8 +175,7 @@ hints:
       machine: node1
       type: |-
         systemctl disable --now postgresql
-        pcs resource create db systemd:postgresql op monitor interval=10s --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) &&
-        sleep 20
+        pcs resource create db systemd:postgresql op monitor interval=10s --group fact(resource('apache|httpd').parents[0]) --before resource(apache|httpd) && sleep 20
   - goal: open
     when: size(resources('Filesystem')) == 0 && follows('apache|httpd', 'drbd') && resources('drbd').exists(r, r.promoted == ['node2'])
     nudge: {ko: 쇼핑몰은 미러를 따라갑니다. 미러는 어디에서 승격되었습니까?, en: The shop follows the mirror. Where is that promoted?}
@@ -248,8 +245,7 @@ hints:
       machine: node1
       type: |-
         systemctl disable --now httpd
-        pcs resource create web systemd:httpd op monitor interval=10s --group fact((resources('postgresql|IPaddr2').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) &&
-        sleep 10
+        pcs resource create web systemd:httpd op monitor interval=10s --group fact((resources('postgresql|IPaddr2').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) && sleep 10
   - goal: web-crash
     when: "size(resources('apache|httpd')) > 0 && !operations('apache|httpd').exists(op, op.name == 'monitor' && seconds(op.interval) <= 60)"
     nudge: {ko: 클러스터는 웹 서버를 얼마나 자주 검사합니까?, en: How often does the cluster check the web server?}
@@ -288,8 +284,7 @@ hints:
       machine: node1
       type: |-
         pcs resource delete resource(httpd) &&
-        pcs resource create resource(httpd) apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group fact((resource('httpd').parents + ['shop'])[0]) &&
-        sleep 10
+        pcs resource create resource(httpd) apache statusurl=http://127.0.0.1/server-status op monitor interval=10s timeout=10s --group fact((resource('httpd').parents + ['shop'])[0]) && sleep 10
   - goal: web-hang
     when: size(resources('heartbeat:apache')) > 0 && operations('heartbeat:apache').exists(op, op.name == 'monitor' && seconds(op.interval) + seconds(op.timeout) > 50)
     nudge: {ko: 멈춘 서버를 알아채기까지 얼마나 걸립니까?, en: How long does it take to notice a hung server?}
@@ -313,8 +308,7 @@ hints:
       machine: $node
       type: |-
         su - postgres -c 'pg_basebackup -h fact(parameter('pgsql', 'master_ip')) -D fresh && mv data data.$(date +%s) && mv fresh data && rm tmp/PGSQL.lock' &&
-        pcs resource cleanup resource(pgsql) &&
-        sleep 30
+        pcs resource cleanup resource(pgsql) && sleep 30
   - goal: db-crash
     when: parameter('pgsql', 'rep_mode') == 'async'
     nudge: {ko: "주문은 대기 서버에 도착하기 전에 확정됩니까, 도착한 뒤에 확정됩니까?", en: Is an order confirmed before the standby has it or after?}
@@ -322,15 +316,11 @@ hints:
     command:
       machine: node1
       type: |-
-        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1')
-        sleep 20
-        pcs resource disable fact(resource('pgsql').parents[0])
-        sleep 30
+        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 20
+        pcs resource disable fact(resource('pgsql').parents[0]); sleep 30
         pcs resource update resource(pgsql) rep_mode=sync
-        pcs resource enable fact(resource('pgsql').parents[0])
-        sleep 30
-        pcs node unstandby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1')
-        sleep 30
+        pcs resource enable fact(resource('pgsql').parents[0]); sleep 30
+        pcs node unstandby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 30
   - goal: db-crash
     when: resources('pgsql').exists(r, 'rep_mode' in r.parameters)
     nudge: &standby-ready {ko: 대기 서버가 넘겨받을 준비가 되었습니까?, en: Is the standby ready to take over?}
@@ -372,22 +362,14 @@ hints:
       resources('apache|httpd').exists(r, r.parents == [])
     nudge: *one-node
     diagnosis: &one-group {ko: 둘을 한 그룹에 넣어 함께 옮겨 다니게 합니다., en: 'Put both into one group, so that they move together.'}
-    command:
-      machine: node1
-      type: |-
-        pcs resource group add fact((resources('postgresql|pgsql').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) resource(apache|httpd) &&
-        sleep 20
+    command: {machine: node1, type: "pcs resource group add fact((resources('postgresql|pgsql').filter(r, r.parents != []).map(r, r.parents[0]) + ['shop'])[0]) resource(apache|httpd) && sleep 20"}
   - goal: power-cut
     when: >-
       size(resources('Filesystem')) == 0 && !resources('pgsql').exists(r, 'rep_mode' in r.parameters) &&
       resources('apache|httpd').exists(web, resources('postgresql|pgsql').exists(db, db.parents != web.parents))
     nudge: *one-node
     diagnosis: *one-group
-    command:
-      machine: node1
-      type: |-
-        pcs resource group add fact(resource('apache|httpd').parents[0]) resource(postgresql|pgsql) --before resource(apache|httpd) &&
-        sleep 20
+    command: {machine: node1, type: "pcs resource group add fact(resource('apache|httpd').parents[0]) resource(postgresql|pgsql) --before resource(apache|httpd) && sleep 20"}
   - goal: power-cut
     when: size(resources('IPaddr2|IPaddr ip=192.168.90.200')) == 0
     nudge: {ko: 다른 머신이 넘겨받아야 합니다. 그 머신에는 주소와 주문이 필요합니다., en: Another machine must take over. It will need the address and the orders.}
@@ -404,11 +386,7 @@ hints:
       !follows(r.id, 'Filesystem|drbd|pgsql'))
     nudge: {ko: 주소는 웹 서버를 따라갑니까?, en: Does the address follow the web server?}
     diagnosis: {ko: 둘을 묶지 않으면 서로 다른 노드에서 시작될 수 있습니다., en: 'Unless they are tied together, they may start on different nodes.'}
-    command:
-      machine: node1
-      type: |-
-        pcs constraint colocation add resource(IPaddr2 ip=192.168.90.200) with fact((resource('apache|httpd').parents + [resource('apache|httpd').id])[0]) &&
-        sleep 10
+    command: {machine: node1, type: "pcs constraint colocation add resource(IPaddr2 ip=192.168.90.200) with fact((resource('apache|httpd').parents + [resource('apache|httpd').id])[0]) && sleep 10"}
   - goal: power-cut
     when: size(machines.node1.cluster.nodes) == 1 && !machines.node2.cluster.configured
     nudge: {ko: 클러스터에 넘겨받을 노드가 있습니까?, en: Does the cluster have a node that can take over?}
@@ -425,8 +403,7 @@ hints:
       machine: $node
       type: |-
         firewall-cmd --permanent --add-port=fact(['7788', '7789', '7790', '7791'].filter(port, files('$node', '/etc/drbd.d').contains(':' + port))[0])/tcp &&
-        firewall-cmd --reload &&
-        sleep 15
+        firewall-cmd --reload && sleep 15
   - goal: power-cut
     each: *all
     when: >-
@@ -524,9 +501,9 @@ hints:
     diagnosis: {ko: 타깃에 로그인합니다. 타깃의 ACL에 이 이니시에이터가 있어야 합니다., en: Log in to the target. Its ACL must have this initiator.}
     command:
       machine: $node
-      type: |-
-        iscsiadm -m discovery -t sendtargets --login -p fact(size(resources('iSCSITarget')) > 0 ? parameter('iSCSITarget', 'portals') : machines.node3.target.names != [] ? '192.168.90.13' : '192.168.90.14') &&
-        sleep 2
+      type: >-
+        iscsiadm -m discovery -t sendtargets --login -p
+        fact(size(resources('iSCSITarget')) > 0 ? parameter('iSCSITarget', 'portals') : machines.node3.target.names != [] ? '192.168.90.13' : '192.168.90.14') && sleep 2
   - goal: power-cut
     when: >-
       size(machines.node1.initiator.disks) == 1 && size(machines.node1.drbd.options) == 0 && machines.node1.sbd.disks == [] &&
@@ -560,8 +537,7 @@ hints:
         cp -a /mnt /var/lib/pgsql/data &&
         umount /mnt &&
         pcs resource delete resource(Filesystem) &&
-        pcs resource enable fact(resource('apache|httpd').parents[0]) &&
-        sleep 30 &&
+        pcs resource enable fact(resource('apache|httpd').parents[0]) && sleep 30 &&
         curl -f 192.168.90.200 &&
         for n in node1 node2; do ssh $n 'iscsiadm -m node --logout; iscsiadm -m node -o delete'; done &&
         ssh fact(machines.node3.target.names != [] ? 'node3' : 'node4') 'targetcli clearconfig confirm=true; systemctl disable target; wipefs -a /dev/sdb'
@@ -664,9 +640,9 @@ hints:
     diagnosis: {ko: 미러를 승격 가능한 클론으로 만들어 클러스터에 맡깁니다., en: Hand the mirror to the cluster as a promotable clone.}
     command:
       machine: $node
-      type: |-
-        pcs resource create mirror ocf:linbit:drbd drbd_resource=fact(machines.$node.drbd.replicating[0]) op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable notify=true &&
-        sleep 20
+      type: >-
+        pcs resource create mirror ocf:linbit:drbd drbd_resource=fact(machines.$node.drbd.replicating[0])
+        op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable notify=true && sleep 20
 
   # The SAN's cluster exports its mirror.
   - goal: power-cut
@@ -692,8 +668,7 @@ hints:
         pcs constraint colocation add san with Promoted fact(resource('drbd').parents[0]) &&
         pcs constraint order promote fact(resource('drbd').parents[0]) then start san &&
         pcs resource create lun iSCSILogicalUnit target_iqn=iqn.2026-01.com.example:shop lun=0 path=$(drbdadm sh-dev all) --group san &&
-        pcs resource create portal IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group san &&
-        sleep 20
+        pcs resource create portal IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group san && sleep 20
 
   # Nothing is begun.
   - goal: power-cut
@@ -753,8 +728,7 @@ hints:
         pcs resource create resource(postgresql|pgsql) pgsql rep_mode=sync node_list='node1 node2' master_ip=10.1.0.201 op monitor interval=4s monitor interval=3s role=Promoted promotable notify=true &&
         pcs constraint colocation add fact(resource('apache|httpd').parents[0]) with Promoted resource(postgresql|pgsql)-clone &&
         pcs constraint order promote resource(postgresql|pgsql)-clone then start fact(resource('apache|httpd').parents[0]) &&
-        pcs resource enable fact(resource('apache|httpd').parents[0]) &&
-        sleep 40
+        pcs resource enable fact(resource('apache|httpd').parents[0]) && sleep 40
   - {goal: power-cut, nudge: *replay, diagnosis: *by-hand, command: *status}
 
   - goal: freeze
@@ -892,9 +866,8 @@ hints:
     diagnosis: {ko: 고객 네트워크에 두 번째 Corosync 링크를 추가합니다., en: Add a second Corosync link on the customers' network.}
     command:
       machine: $node
-      type: |-
-        pcs cluster link add fact('$node' == 'node1' ? 'node1=192.168.90.11 node2=192.168.90.12' : 'node3=192.168.90.13 node4=192.168.90.14') &&
-        sleep 5
+      type: >-
+        pcs cluster link add fact('$node' == 'node1' ? 'node1=192.168.90.11 node2=192.168.90.12' : 'node3=192.168.90.13 node4=192.168.90.14') && sleep 5
   - goal: cut-cable
     when: machines.node1.cluster.links.exists(a, a.startsWith('10.1.')) && size(resources('ping|ethmonitor')) == 0
     nudge: {ko: 고객 쪽 케이블이 끊겨도 클러스터는 멀쩡합니다. 누가 알아챕니까?, en: The cluster is fine when a node loses the customers' cable. Who notices?}
@@ -904,11 +877,7 @@ hints:
     when: size(resources('pacemaker:ping')) > 0 && !cib('node1', '//rsc_location/rule[not(starts-with(@id, "drbd"))]')
     nudge: {ko: ping 리소스는 노드 속성을 기록할 뿐입니다. 쇼핑몰은 무엇이 옮깁니까?, en: A ping resource only records a node attribute. What moves the shop?}
     diagnosis: {ko: 게이트웨이에 닿지 않는 노드에서는 규칙으로 쇼핑몰을 금지합니다., en: A rule bans the shop from a node that cannot reach the gateway.}
-    command:
-      machine: node1
-      type: |-
-        pcs constraint location fact(resource('apache|httpd').parents[0]) rule score=-INFINITY pingd lt 1 or not_defined pingd &&
-        sleep 10
+    command: {machine: node1, type: "pcs constraint location fact(resource('apache|httpd').parents[0]) rule score=-INFINITY pingd lt 1 or not_defined pingd && sleep 10"}
   - goal: cut-cable
     nudge: {ko: 타일을 눌러 장애를 다시 봅니다. 그 네트워크로 무엇이 오갑니까?, en: Press the tile to watch it again. What travels over that network?}
     diagnosis: {ko: 하트비트와 스토리지가 예비 네트워크 하나에만 의존하면 안 됩니다. 두 번째 링크나 경로를 추가합니다., en: Neither heartbeats nor storage may depend on the spare network alone. Give them a second link or path.}

@@ -319,15 +319,16 @@ hints:
     diagnosis: {ko: 클러스터만 마운트해야 하는 볼륨이 fstab에 있습니다., en: fstab lists a volume that only the cluster may mount.}
     command: {machine: $node, type: sed -i '\|\s/ha_sdc\s|d' /etc/fstab}
   - goal: [power, weaknesses]
-    each: [LVM-activate for~ha_sdc_group, Filesystem for~ha_sdc_group]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      resources('ha_sdc_group').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node3, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node3
+      type: pcs resource update fact(resources('ha_sdc_group').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: [power, weaknesses]
     when: same(option('no-quorum-policy'), 'ignore')
     nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}

@@ -273,15 +273,16 @@ hints:
       en: $node has no MySQL, yet no location constraint keeps the virtual IP off it.
     command: {machine: node3, type: pcs constraint location mysql_vip avoids $node.example.com}
   - goal: [power, weaknesses]
-    each: [mysql_vip, mysql_srv]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      (resources('mysql_vip') + resources('mysql_srv')).exists(r, !r.operations.exists(op, op.name == 'monitor'
+      && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node3, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node3
+      type: pcs resource update fact((resources('mysql_vip') + resources('mysql_srv')).filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: [power, weaknesses]
     each: [node1, node2, node3, node4]
     when: machines.$node.cluster.configured && !machines.$node.units.pacemaker.enabled

@@ -94,13 +94,10 @@ hints:
     command:
       machine: node2
       type: |-
-        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1')
-        sleep 10
+        pcs node standby fact(runs('pgsql') == 'node1' ? 'node2' : 'node1'); sleep 10
         pcs resource update resource(pgsql) rep_mode=sync
-        pcs resource cleanup
-        sleep 40
-        pcs node unstandby --all
-        sleep 20
+        pcs resource cleanup; sleep 40
+        pcs node unstandby --all; sleep 20
   - goal: zero
     nudge: {ko: 두 서버에서 SHOW synchronous_commit을 실행합니다., en: Run SHOW synchronous_commit on both servers.}
     diagnosis: {ko: local이면 동기 대기 서버가 있어도 기다리지 않습니다., en: "With local, a commit doesn't wait even for a synchronous standby."}

@@ -118,8 +118,7 @@ hints:
         pcs -f db.xml resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24
         pcs -f db.xml constraint colocation add vip with Promoted db-clone
         pcs -f db.xml constraint order promote db-clone then start vip
-        pcs cluster cib-push db.xml --config
-        sleep 40
+        pcs cluster cib-push db.xml --config; sleep 40
   - goal: managed
     when: size(resources('IPaddr2')) == 0
     nudge: {ko: 어느 리소스가 192.168.90.200을 관리합니까?, en: Which resource manages 192.168.90.200?}
@@ -130,8 +129,7 @@ hints:
         pcs resource create vip IPaddr2 ip=192.168.90.200 cidr_netmask=24 --disabled
         pcs constraint colocation add vip with Promoted fact(resource('pgsql').parents[0])
         pcs constraint order promote fact(resource('pgsql').parents[0]) then start vip
-        pcs resource enable vip
-        sleep 20
+        pcs resource enable vip; sleep 20
   - goal: failover
     when: >-
       cib('node2', "//nodes/node[@uname='node2']//nvpair[@value='STREAMING|SYNC']")

@@ -155,15 +155,16 @@ hints:
     command: {machine: node4, type: pcs resource defaults update resource-stickiness=500}
 
   - goal: [failure, weaknesses]
-    each: [A, B]
     when: >-
-      size(resources('$node')) > 0 && !operations('$node').exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && !('enabled' in op && same(op.enabled, 'false')))
+      (resources('A') + resources('B')).exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
     nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
     diagnosis:
       ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
       en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command: {machine: node4, type: pcs resource update resource($node) op monitor interval=10s}
+    command:
+      machine: node4
+      type: pcs resource update fact((resources('A') + resources('B')).filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: [standby, back]
     when: machines.node4.cluster.running && 'node1.example.com' in machines.node4.cluster.standby
     nudge: {ko: pcs status에서 노드의 상태를 확인합니다., en: Check the nodes in pcs status.}

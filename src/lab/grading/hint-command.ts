@@ -12,8 +12,8 @@ import { withMachines } from './machine-references';
 import { worldsDiffer } from './world-difference';
 
 const RESOURCE = /\bresource\(([^()]+)\)/g;
-/** The expression may have two levels of parentheses. */
-const FACT = /\bfact\(((?:[^()]|\((?:[^()]|\([^()]*\))*\))+)\)/g;
+/** The expression may have three levels of parentheses. */
+const FACT = /\bfact\(((?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))+)\)/g;
 
 /** A hint's command with the student's own names in it, in the syntax of their tools. Null if it is meant for a node that runs nothing yet. */
 export async function commandOf({ command }: HintLadder, world: World): Promise<Command | null> {

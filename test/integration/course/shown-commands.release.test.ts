@@ -25,7 +25,7 @@ const blocksIn = (markdown: string) =>
   parseBlocks(markdown).flatMap((block) => (block.kind === 'command' ? block.commands.map(({ text }) => text) : []));
 
 /** A call whose expression may hold two further levels of parentheses. */
-const FACT = /\bfact\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)/g;
+const FACT = /\bfact\((?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*\)/g;
 
 /** The resource `web` stands for each name that is filled in for a student. */
 const SHOWN = [
