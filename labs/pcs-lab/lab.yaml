@@ -151,6 +151,23 @@ hints:
   - goal: acls
     each: *nodes
     when: >-
+      machines.$node.initiator.automatic && machines.$node.initiator.name != 'iqn.2023-02.com.example:$node.init'
+      && !machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name)
+    nudge:
+      ko: 노드들의 /etc/iscsi/initiatorname.iscsi를 비교합니다.
+      en: Compare /etc/iscsi/initiatorname.iscsi on the nodes.
+    diagnosis:
+      ko: $node의 이름을 다른 노드도 쓰고 있으므로, 먼저 로그아웃한 뒤 이름을 바꿉니다.
+      en: $node shares its name with another node, so log out first and then rename it.
+    command:
+      machine: $node
+      type: |-
+        iscsiadm -m node --logout
+        echo InitiatorName=iqn.2023-02.com.example:$node.init > /etc/iscsi/initiatorname.iscsi
+        systemctl restart iscsid
+  - goal: acls
+    each: *nodes
+    when: >-
       machines.$node.initiator.name != 'iqn.2023-02.com.example:$node.init' && (machines.$node.initiator.name == ''
       || machines.$node.initiator.name.startsWith('iqn.1994-05.com.redhat') && !(machines.$node.initiator.name in machines.node2.target.acls)
       || !machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name))
