@@ -62,7 +62,11 @@ goals:
 
 hints:
   - goal: addresses
-    when: "!('192.168.110.110/24' in machines.node1.cidrs.eth2) || file('node1', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')"
+    when: >-
+      !('192.168.110.110/24' in machines.node1.cidrs.eth2)
+      || !files('node1', '/etc/NetworkManager/system-connections').contains('192.168.110.110/24')
+      || file('node1', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')
+      && files('node1', '/etc/NetworkManager/system-connections').contains('autoconnect=false')
     nudge: {ko: node1에서 nmcli device와 nmcli con을 확인합니다., en: Check nmcli device and nmcli con on node1.}
     diagnosis: &profile
       ko: ip addr add로 붙인 주소는 재부팅하면 사라지므로, eth2에 고정 주소 프로필이 필요합니다.
@@ -74,7 +78,11 @@ hints:
         nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.110/24 &&
         nmcli con up heartbeat
   - goal: addresses
-    when: "!('192.168.110.120/24' in machines.node2.cidrs.eth2) || file('node2', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')"
+    when: >-
+      !('192.168.110.120/24' in machines.node2.cidrs.eth2)
+      || !files('node2', '/etc/NetworkManager/system-connections').contains('192.168.110.120/24')
+      || file('node2', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')
+      && files('node2', '/etc/NetworkManager/system-connections').contains('autoconnect=false')
     nudge: {ko: node2에서 nmcli device와 nmcli con을 확인합니다., en: Check nmcli device and nmcli con on node2.}
     diagnosis: *profile
     command:
