@@ -180,7 +180,7 @@ hints:
       type: |-
         vgchange -ay vg_web
         lv=$(ls /dev/vg_web/*)
-        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv &&
         mount $lv /mnt && cp -a /root/saved-web/. /mnt && umount /mnt
   - goal: service
     when: >-
@@ -191,10 +191,10 @@ hints:
     command:
       machine: runs(LVM-activate for~web_group)
       type: |-
-        pcs resource disable resource(Filesystem for~web_group) --wait=120
-        lv=$(ls /dev/vg_web/*)
-        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv
-        mount $lv /mnt && cp -a /root/saved-web/. /mnt && umount /mnt
+        pcs resource disable resource(Filesystem for~web_group) --wait=120 &&
+        lv=$(ls /dev/vg_web/*) &&
+        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv &&
+        mount $lv /mnt && cp -a /root/saved-web/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem for~web_group) fstype=xfs
         pcs resource enable resource(Filesystem for~web_group) --wait=120
   - goal: service

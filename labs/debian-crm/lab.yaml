@@ -178,11 +178,11 @@ hints:
 
   - goal: [failover, weaknesses]
     when: same(option('no-quorum-policy'), 'ignore')
-    nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
+    nudge: {ko: crm configure show 출력을 확인합니다., en: Check crm configure show.}
     diagnosis:
       ko: no-quorum-policy가 ignore이면 쿼럼을 잃은 쪽도 리소스를 실행합니다.
       en: With no-quorum-policy=ignore, a side without quorum runs resources too.
-    command: {machine: node1, type: pcs property set no-quorum-policy=stop}
+    command: {machine: node1, type: crm configure property no-quorum-policy=stop}
   - goal: failover
     nudge: {ko: 두 노드 가운데 하나만 남아도 쿼럼이 유지됩니까?, en: Does one node of two keep quorum alone?}
     diagnosis:

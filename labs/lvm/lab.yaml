@@ -134,6 +134,36 @@ hints:
         sed -i 's/^.*system_id_source = .*/system_id_source = "uname"/' /etc/lvm/lvm.conf
 
   - goal: volume
+    when: >-
+      !has(lvm('node3').vgs.ha_lvm_vg_sdc) && ['node1', 'node2'].exists(n, has(lvm(n).vgs.ha_lvm_vg_sdc)
+      && size(lvm(n).vgs.ha_lvm_vg_sdc.luns) == size(lvm(n).vgs.ha_lvm_vg_sdc.pvs))
+    nudge: {ko: 각 노드에서 vgs --foreign 출력을 비교합니다., en: Compare vgs --foreign on the nodes.}
+    diagnosis:
+      ko: VG는 있지만, node3에서 파티션 테이블을 다시 읽고 디스크를 LVM 장치 파일에 추가해야 합니다.
+      en: The VG exists, but node3 must reread the partition table, and have the disk in its LVM devices file.
+    command: {machine: node3, type: partprobe; vgimportdevices --foreign ha_lvm_vg_sdc}
+  - goal: volume
+    each: [node1, node2, node3]
+    when: >-
+      !has(lvm('$node').vgs.ha_lvm_vg_sdc) && [lvm('$node').vgs].exists(vgs, vgs.exists(vg,
+      vgs[vg].pvs.exists(pv, pv.startsWith('/dev/sdc')) && vgs[vg].systemId in ['', lvm('$node').systemId]
+      && size(resources('LVM-activate vgname=' + vg)) == 0))
+    nudge: {ko: $node에서 pvs 출력을 확인합니다., en: Check pvs on $node.}
+    diagnosis: {ko: /dev/sdc에 있는 VG의 이름이 ha_lvm_vg_sdc가 아닙니다., en: The VG on /dev/sdc isn't named ha_lvm_vg_sdc.}
+    command:
+      machine: $node
+      type: >-
+        vgrename fact(lvm('$node').vgs.filter(vg, lvm('$node').vgs[vg].pvs.exists(pv, pv.startsWith('/dev/sdc')))[0]) ha_lvm_vg_sdc
+  - goal: volume
+    when: >-
+      !has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.exists(vg,
+      lvm('node3').vgs[vg].pvs.exists(pv, pv.startsWith('/dev/sdc')) && size(resources('LVM-activate vgname=' + vg)) > 0)
+    nudge: {ko: 클러스터가 활성화하는 VG의 이름은 무엇입니까?, en: What is the name of the VG that the cluster activates?}
+    diagnosis:
+      ko: /dev/sdc에 있는 VG의 이름이 다르므로, 리소스를 삭제한 뒤 vgrename으로 바꿉니다.
+      en: The VG on /dev/sdc has another name, so delete its resources and then use vgrename.
+    command: {machine: node3, type: pvs --foreign; pcs resource config}
+  - goal: volume
     when: "!has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').unused.exists(d, d.startsWith('/dev/sdc'))"
     nudge: &vgs {ko: node3에서 vgs -o+systemid와 lvs를 봅니다., en: Look at vgs -o+systemid and lvs on node3.}
     diagnosis: &no-vg {ko: 볼륨 그룹이 아직 없습니다., en: There is no such volume group yet.}
@@ -158,6 +188,30 @@ hints:
     nudge: *vgs
     diagnosis: {ko: VG에 시스템 ID가 없어 어느 노드든 활성화할 수 있습니다., en: "The VG has no system ID, so any node can activate it."}
     command: {machine: node3, type: vgchange --systemid $(uname -n) ha_lvm_vg_sdc}
+  - goal: [volume, group]
+    each: [node1, node2]
+    when: >-
+      has(lvm('$node').vgs.ha_lvm_vg_sdc) && lvm('$node').vgs.ha_lvm_vg_sdc.systemId == '$node.example.com'
+      && size(resources('LVM-activate vgname=ha_lvm_vg_sdc')) == 0
+      && [lvm('$node').vgs.ha_lvm_vg_sdc].exists(vg, vg.free > 0 || !has(vg.lvs.ha_lvm_lv_sdc) || vg.lvs.ha_lvm_lv_sdc.filesystem == '')
+    nudge: {ko: $node에서 vgs -o+systemid 출력을 확인합니다., en: Check vgs -o+systemid on $node.}
+    diagnosis:
+      ko: VG는 소유자인 $node에서만 바꿀 수 있으므로, node3에서 계속하려면 소유권을 넘깁니다.
+      en: Only its owner $node may change the VG, so hand it over to go on from node3.
+    command:
+      machine: $node
+      type: |-
+        vgchange -an ha_lvm_vg_sdc &&
+        vgchange -y --systemid node3.example.com ha_lvm_vg_sdc
+  - goal: volume
+    when: >-
+      has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').vgs.ha_lvm_vg_sdc.lvs) == 1
+      && !has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
+    nudge: *vgs
+    diagnosis: {ko: 논리 볼륨의 이름이 ha_lvm_lv_sdc가 아닙니다., en: The logical volume isn't named ha_lvm_lv_sdc.}
+    command:
+      machine: node3
+      type: lvrename ha_lvm_vg_sdc fact(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.map(lv, lv)[0]) ha_lvm_lv_sdc
   - goal: volume
     when: has(lvm('node3').vgs.ha_lvm_vg_sdc) && size(lvm('node3').vgs.ha_lvm_vg_sdc.lvs) == 0
     nudge: *vgs
@@ -204,7 +258,7 @@ hints:
       type: |-
         vgchange -ay ha_lvm_vg_sdc
         lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc
-        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv &&
         mount $lv /mnt && cp -a /root/saved/. /mnt && umount /mnt
   - goal: group
     when: >-
@@ -215,10 +269,10 @@ hints:
     command:
       machine: runs(LVM-activate for~ha_sdc_group)
       type: |-
-        pcs resource disable resource(Filesystem for~ha_sdc_group) --wait=120
-        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc
-        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv
-        mount $lv /mnt && cp -a /root/saved/. /mnt && umount /mnt
+        pcs resource disable resource(Filesystem for~ha_sdc_group) --wait=120 &&
+        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc &&
+        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv &&
+        mount $lv /mnt && cp -a /root/saved/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem for~ha_sdc_group) fstype=xfs
         pcs resource enable resource(Filesystem for~ha_sdc_group) --wait=120
   - goal: group

@@ -201,7 +201,7 @@ hints:
       type: |-
         vgchange -ay ha_lvm_vg_vdo
         lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo
-        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv &&
         mount $lv /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt
   - goal: group
     when: >-
@@ -212,10 +212,10 @@ hints:
     command:
       machine: runs(LVM-activate for~vdo_group)
       type: |-
-        pcs resource disable resource(Filesystem for~vdo_group) --wait=120
-        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo
-        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv
-        mount $lv /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt
+        pcs resource disable resource(Filesystem for~vdo_group) --wait=120 &&
+        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo &&
+        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv &&
+        mount $lv /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem for~vdo_group) fstype=xfs
         pcs resource enable resource(Filesystem for~vdo_group) --wait=120
   - goal: group

@@ -95,7 +95,7 @@ hints:
       machine: node2
       type: |-
         systemctl stop postgresql
-        su - postgres -c '! pg_ctl status -D data &&
+        su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] &&
           pg_basebackup -h node1 -D fresh &&
           rm -rf data && mv fresh data'
         pcs resource cleanup
@@ -159,7 +159,7 @@ hints:
       type: |-
         pcs node standby
         crm_resource --wait
-        su - postgres -c '! pg_ctl status -D data &&
+        su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] &&
           pg_basebackup -h 192.168.90.200 -D fresh &&
           rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
         pcs resource cleanup

@@ -83,7 +83,7 @@ hints:
       type: |-
         pcs cluster stop --force
         su - postgres -c 'pg_ctl stop -D /var/lib/pgsql/data'
-        su - postgres -c '! pg_ctl status -D data &&
+        su - postgres -c 'pg_ctl status -D data; [[ $? = [34] ]] &&
           pg_basebackup -h 192.168.90.200 -D fresh &&
           rm -rf data && mv fresh data && rm -f tmp/PGSQL.lock'
         pcs cluster start --wait

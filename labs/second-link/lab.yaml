@@ -62,6 +62,17 @@ goals:
 
 hints:
   - goal: addresses
+    each: [node1, node2]
+    when: >-
+      size(machines.$node.cidrs.eth2) == 1 && !machines.$node.cidrs.eth2[0].matches('^192.168.110.1[12]0/24')
+      && [files('$node', '/etc/NetworkManager/system-connections')].exists(profiles, !profiles.contains(machines.$node.cidrs.eth2[0])
+      && profiles.contains('$node' == 'node1' ? '192.168.110.110/24' : '192.168.110.120/24'))
+    nudge: {ko: $node에서 ip -br addr 출력을 연결 프로필과 비교합니다., en: Compare ip -br addr on $node with its connection profile.}
+    diagnosis:
+      ko: 프로필에는 올바른 주소가 있지만, 변경한 프로필은 다시 적용해야 반영됩니다.
+      en: A profile has the right address, but a change takes effect only when it is applied again.
+    command: {machine: $node, type: nmcli device reapply eth2}
+  - goal: addresses
     when: >-
       !('192.168.110.110/24' in machines.node1.cidrs.eth2)
       || !files('node1', '/etc/NetworkManager/system-connections').contains('192.168.110.110/24')

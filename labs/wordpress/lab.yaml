@@ -389,7 +389,7 @@ hints:
       type: |-
         vgchange -ay wp-vg
         lv=/dev/wp-vg/wp-lv
-        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv
+        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv &&
         mount $lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt
   - goal: volume
     when: >-
@@ -400,10 +400,10 @@ hints:
     command:
       machine: runs(LVM-activate)
       type: |-
-        pcs resource disable resource(Filesystem) --wait=120
-        lv=/dev/wp-vg/wp-lv
-        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv
-        mount $lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt
+        pcs resource disable resource(Filesystem) --wait=120 &&
+        lv=/dev/wp-vg/wp-lv &&
+        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv &&
+        mount $lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem) fstype=xfs
         pcs resource enable resource(Filesystem) --wait=120
   - goal: volume
