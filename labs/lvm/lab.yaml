@@ -384,6 +384,19 @@ hints:
       machine: node3
       type: pcs resource update fact(resources('ha_sdc_group').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: [power, weaknesses]
+    when: >-
+      size(resources('ha_sdc_group')) == 2 && resources('ha_sdc_group').all(r, !r.operations.exists(op, op.name == 'monitor'
+      && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 두 리소스 모두 1분 이내 간격으로 실행되는 monitor가 없습니다.
+      en: Only a monitor finds a failure, and neither resource has one that runs at least once a minute.
+    command:
+      machine: node3
+      type: |-
+        pcs resource update resource(LVM-activate for~ha_sdc_group) op monitor interval=10s
+        pcs resource update resource(Filesystem for~ha_sdc_group) op monitor interval=10s
+  - goal: [power, weaknesses]
     when: same(option('no-quorum-policy'), 'ignore')
     nudge: {ko: pcs property 출력을 확인합니다., en: Check pcs property.}
     diagnosis:

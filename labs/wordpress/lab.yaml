@@ -531,6 +531,18 @@ hints:
     command:
       machine: runs(wp_web)
       type: sed 's/database_name_here/wordpress/; s/username_here/wp/; s/password_here/centos/' /wp/html/wp-config-sample.php > /wp/html/wp-config.php
+  # The goal and the trial have one id, so this must precede the hint that always fits.
+  - goal: [database, power, weaknesses]
+    when: >-
+      resources('wp_group').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
+      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
+    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
+    diagnosis:
+      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
+      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
+    command:
+      machine: node1
+      type: pcs resource update fact(resources('wp_group').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: database
     nudge: {ko: 데이터베이스가 실행되는 노드에서 mysql -u wp -pcentos wordpress로 접속해 봅니다., en: Try mysql -u wp -pcentos wordpress on the node that runs the database.}
     diagnosis: {ko: wp-config.php에 적은 데이터베이스와 계정이 MariaDB에 있어야 합니다., en: MariaDB needs the database and the account that wp-config.php names.}
@@ -566,17 +578,6 @@ hints:
         curl -sc jar -d 'log=admin&pwd=centos' http://192.168.90.250/wp-login.php
         curl -sb jar -d 'post_title=Still+here&content=Written+before+the+failover' http://192.168.90.250/wp-admin/post-new.php
 
-  - goal: [database, power, weaknesses]
-    when: >-
-      resources('wp_group').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
-      && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))
-    nudge: {ko: pcs resource config에서 monitor 작업을 확인합니다., en: Check the monitor operations in pcs resource config.}
-    diagnosis:
-      ko: 장애는 monitor가 발견하는데, 1분 이내 간격으로 실행되는 monitor가 없는 리소스가 있습니다.
-      en: Only a monitor finds a failure, and a resource has none that runs at least once a minute.
-    command:
-      machine: node1
-      type: pcs resource update fact(resources('wp_group').filter(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0 && seconds(op.interval) <= 60 && op.all(key, key != 'enabled' || op[key] != 'false')))[0].id) op monitor interval=10s
   - goal: [return, power, weaknesses]
     each: [node1, node2, node3]
     when: >-
