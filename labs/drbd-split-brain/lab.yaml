@@ -269,12 +269,6 @@ hints:
       ko: 버린 사본의 주문은 돌아오지 않으므로, 따로 저장해 두지 않았다면 되돌립니다.
       en: A discarded copy's orders don't return, so go back unless you saved them elsewhere.
     command: {machine: runs(fs), type: ls -l /var/www/html/orders}
-  - goal: [stale, healed]
-    nudge: {ko: 복제가 끊겼다가 이어지면 핸들러는 무엇을 합니까?, en: What do the handlers do when replication breaks and returns?}
-    diagnosis:
-      ko: 하나는 뒤처진 사본의 승격을 막는 제약 조건을 추가하고, 다른 하나는 그것을 지워야 합니다.
-      en: One must add a constraint that bars the stale copy, and the other must remove it.
-    command: {machine: node1, type: drbdadm dump; pcs constraint}
   - goal: [restart, healed, weaknesses]
     each: [node1, node2]
     when: >-
@@ -285,6 +279,12 @@ hints:
       en: On $node, compare firewall-cmd --list-all with and without --permanent.
     diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
     command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [stale, healed]
+    nudge: {ko: 복제가 끊겼다가 이어지면 핸들러는 무엇을 합니까?, en: What do the handlers do when replication breaks and returns?}
+    diagnosis:
+      ko: 하나는 뒤처진 사본의 승격을 막는 제약 조건을 추가하고, 다른 하나는 그것을 지워야 합니다.
+      en: One must add a constraint that bars the stale copy, and the other must remove it.
+    command: {machine: node1, type: drbdadm dump; pcs constraint}
   - goal: restart
     nudge: {ko: 재부팅한 DRBD는 설정을 어디에서 읽습니까?, en: Where does DRBD read its settings after a reboot?}
     diagnosis:

@@ -3,11 +3,6 @@
   attempts:
     - replace: {backstores/fileio create more /var/lib/iscsi_disks/more.img: backstores/ramdisk create more, fileio/more: ramdisk/more}
 
-- common: disk-not-in-devices-file
-  explains: [takeover]
-  attempts:
-    - from: wrong/one-node.sh
-
 - common: target-not-saved
   when: size(machines.node4.target.backstores.filter(b, b.exported)) >= 2
   explains: [lun]
