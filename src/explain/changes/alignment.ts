@@ -47,12 +47,10 @@ function crmCommandsOf(played: PlayedLine): PlayedLine[] {
 
 /** The words that tell what a step defines from similar things: its name, and the settings that those have with other values. */
 function identityOf(step: Line, steps: readonly Line[], likeness: Likeness): string[] {
-  const nameIn = ({ command }: Line) =>
-    DEFINITIONS.map((definition) => definition.exec(pcsForm(command))?.[1]).find(Boolean);
-  const name = nameIn(step);
+  const name = nameDefinedBy(step);
   if (name === undefined) return [];
   const others = steps
-    .filter((other) => nameIn(other) !== name && isSamePlace(step, other) && likeness.isClose(step, other))
+    .filter((other) => nameDefinedBy(other) !== name && isSamePlace(step, other) && likeness.isClose(step, other))
     .flatMap(({ command }) => wordsOf(command));
   if (others.length === 0) return [];
   const settings = wordsOf(step.command).filter(
@@ -101,6 +99,9 @@ const DEFINITIONS = [
   /\bcon-name (\S+)/,
   /^targetcli \/?backstores\/\w+\/? create (?:name=)?([\w-]+)\s/,
 ];
+
+export const nameDefinedBy = ({ command }: Line): string | undefined =>
+  DEFINITIONS.map((definition) => definition.exec(pcsForm(command))?.[1]).find(Boolean);
 
 /** The names that the student has chosen instead of the solution's, which they never use. */
 function ownNames(work: readonly PlayedLine[], matches: readonly Match[]): Map<string, string> {

@@ -3,6 +3,7 @@ import { type Effect, effectsBetween, principal } from '../../lab/effects';
 import { asHandedIn } from '../../lab/grading/after-actions';
 import type { World } from '../../world/world';
 import type { Blame } from '../blame';
+import { nameDefinedBy } from '../changes/alignment';
 import type { Inquiry } from '../inquiry';
 import { MESSAGES } from '../messages';
 import { asGraded } from '../other-faults';
@@ -44,7 +45,11 @@ function isRetyped({ own, correction: { to }, replaced }: Candidate, { played }:
   const isRetry = ({ line, status }: PlayedLine) =>
     status === 0 && isSamePlace(line, corrected) && programOf(line) === programOf(corrected);
 
-  const later = played.slice(played.indexOf(own) + 1).filter(isRetry);
+  // The right password of a second device doesn't correct the first one's.
+  const name = own.status === 0 ? nameDefinedBy(corrected) : undefined;
+  const definesOther = ({ line }: PlayedLine) => name !== undefined && (nameDefinedBy(line) ?? name) !== name;
+
+  const later = played.slice(played.indexOf(own) + 1).filter((each) => isRetry(each) && !definesOther(each));
   return to.length >= TELLING_LENGTH && later.some(({ line }) => hasValue(line.command, to));
 }
 

@@ -56,6 +56,7 @@ test.each([
   const marked = cards.map(({ lines: [line] }) => line?.mark && line.text.slice(line.mark.start, line.mark.end));
   expect(marked).toEqual([expect.stringContaining('cnetos')]);
   expect(cards[0]?.note).toBeUndefined();
+  expect(JSON.stringify([cards[0]?.title, cards[0]?.seen, cards[0]?.rule, cards[0]?.look])).not.toContain('centos');
 });
 
 test("a runbook has what was committed at crm's prompt as a script, and not what was declined", async () => {
