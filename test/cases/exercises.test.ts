@@ -22,9 +22,9 @@ const course = labCatalogue();
 const find = (id: string) => course.lab(id);
 const imported = (text: string, file = 'a.md') => importExercise({ file, text }, { id: 'imported', find });
 
-/** What the repair of a wrong attempt must bring about. */
-const CORRECTIONS: Readonly<Record<string, string>> = {
-  'clone.wrong.sh': 'clone-max=2',
+/** What the card of a wrong attempt has seen. These attempts are other commands, and have no slip. */
+const FINDINGS: Readonly<Record<string, RegExp>> = {
+  'clone.wrong.sh': /The output of pcs status/,
 };
 
 const PROMISES: Readonly<Record<string, string>> = {
@@ -51,11 +51,11 @@ describe('an exercise becomes a lab that is proved, and that grades other attemp
         const work = await Replay.of(lab, workOfScript(start, steps));
         const question = await firstQuestion(lab, await work.end());
         expect.soft(question ? 'wrong' : 'right', name).toBe(name.split('.')[1]);
-        const wanted = CORRECTIONS[name];
+        const wanted = FINDINGS[name];
         if (!question || !wanted) continue;
-        const { cause } = (await explain(work, question)) ?? {};
-        expect(cause?.kind).toBe('change');
-        expect(cause?.corrected.map(({ text }) => text).join('\n')).toContain(wanted);
+        const { seen, cause } = (await explain(work, question)) ?? expect.unreachable('nothing fails');
+        expect(seen.en).toMatch(wanted);
+        expect(cause).toBeNull();
       }
     });
 });
