@@ -64,9 +64,9 @@ hints:
   - goal: addresses
     each: [node1, node2]
     when: >-
-      size(machines.$node.cidrs.eth2) == 1 && !machines.$node.cidrs.eth2[0].matches('^192.168.110.1[12]0/24')
-      && [files('$node', '/etc/NetworkManager/system-connections')].exists(profiles, !profiles.contains(machines.$node.cidrs.eth2[0])
-      && profiles.contains('$node' == 'node1' ? '192.168.110.110/24' : '192.168.110.120/24'))
+      ['$node' == 'node1' ? '192.168.110.110/24' : '192.168.110.120/24'].exists(wanted, !(wanted in machines.$node.cidrs.eth2)
+      && [files('$node', '/etc/NetworkManager/system-connections')].exists(profiles, profiles.contains(wanted)
+      && machines.$node.cidrs.eth2.exists(present, present.contains('.') && !profiles.contains(present))))
     nudge: {ko: $node에서 ip -br addr 출력을 연결 프로필과 비교합니다., en: Compare ip -br addr on $node with its connection profile.}
     diagnosis:
       ko: 프로필에는 올바른 주소가 있지만, 변경한 프로필은 다시 적용해야 반영됩니다.
