@@ -484,6 +484,8 @@ steps:
         /dev/sde: /dev/sdf
         Use sde, or add sdf as page 281 does.: Use sdf.
         sde를 써도 되고 281쪽처럼 sdf를 추가해도 됩니다.: sdf를 쓰십시오.
+        # Here and below, no hint may lift a ban that keeps the web site off node2.
+        "starts-with(@id, 'cli-ban-')": "starts-with(@id, 'cli-ban-') and @node!='node2.example.com'"
       without: [existing]
 
   - id: tomcat
@@ -517,7 +519,6 @@ steps:
               otherwise: {ko: $node에 아직 tomcat이 설치되어 있습니다., en: tomcat is still installed on $node.}
     exercise:
       lab: tomcat
-      # No hint may lift a ban that keeps the web site off node2.
       replace:
         "starts-with(@id, 'cli-ban-')": "starts-with(@id, 'cli-ban-') and @node!='node2.example.com'"
       rebuilds: [tomcat]
