@@ -46,6 +46,39 @@ steps:
               each: *nodes
               holds: '!machines.$node.cluster.configured'
               otherwise: {ko: $node에 아직 클러스터 설정이 있습니다., en: $node still has a cluster configuration.}
+      hints:
+        - goal: snapshots
+          nudge:
+            ko: 스냅샷은 호스트에서 머신마다 따로 만듭니다.
+            en: Each machine needs its own snapshot, which is taken on the host.
+          diagnosis:
+            ko: 1절처럼 아무것도 설치하기 전에 네 머신의 스냅샷을 만듭니다. 이름은 머신마다 다릅니다.
+            en: Take a snapshot of all four machines before you install anything, as in section 1. Each has its own name.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
+        - goal: prepared
+          nudge:
+            ko: pcs는 각 노드의 pcsd를 통해 그 노드를 관리합니다.
+            en: pcs manages each node through its pcsd.
+          diagnosis:
+            ko: 3절처럼 네 노드 모두에 pcs와 firewalld를 설치하고 두 서비스를 시작합니다. 설치되지 않은 서비스는 목록에 없습니다.
+            en: Install pcs and firewalld on all four nodes and start both services, as in section 3. A service that isn't installed is missing from this list.
+          command: {machine: node1, type: systemctl list-unit-files 'pcs*' 'firewalld*' 'sshd*'}
+        - goal: formed
+          nudge:
+            ko: 노드는 인증한 뒤에야 클러스터에 넣을 수 있습니다.
+            en: A node can join a cluster only once it is authenticated.
+          diagnosis:
+            ko: 4절처럼 세 노드로 클러스터를 만들고 node4를 --start와 함께 추가합니다. node4가 온라인이 된 뒤에 제거합니다.
+            en: Set up a cluster of three and add node4 with --start, as in section 4. Let node4 come online before you remove it.
+          command: {machine: node1, type: pcs status nodes || echo No cluster runs on node1.}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제는 클러스터 소프트웨어가 없는 머신에서 시작합니다.
+            en: The exercise begins on machines without cluster software.
+          diagnosis:
+            ko: 5절처럼 네 머신을 모두 nodeN-pcs-setup으로 되돌립니다. 스냅샷이 없으면 노드마다 클러스터를 삭제하고 pcs를 제거합니다.
+            en: Return all four to nodeN-pcs-setup, as in section 5. Without those snapshots, destroy the cluster and remove pcs on each node.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: cluster-lab
       # A snapshot that was taken later may have them.
@@ -94,6 +127,31 @@ steps:
               otherwise:
                 ko: node4 또는 그 /etc/target/saveconfig.json에 아직 백스토어가 있습니다.
                 en: node4, or its /etc/target/saveconfig.json, still has backstores.
+      hints:
+        - goal: target
+          nudge:
+            ko: 백스토어는 LUN으로 연결해야 내보내집니다.
+            en: A backstore is exported only once it is a LUN.
+          diagnosis:
+            ko: 2절처럼 node4에 targetcli를 설치하고 백스토어, 타깃, LUN을 차례로 만듭니다.
+            en: Install targetcli on node4, and create the backstores, the target and the LUNs, as in section 2.
+          command: {machine: node4, type: targetcli ls || dnf list targetcli}
+        - goal: disks
+          nudge:
+            ko: 타깃은 ACL에 이름이 있는 이니시에이터만 받아들입니다.
+            en: The target admits only the initiators that its ACLs name.
+          diagnosis:
+            ko: 3절처럼 노드마다 ACL과 같은 이니시에이터 이름을 쓰고 iscsid를 재시작한 뒤, 타깃을 검색하고 로그인합니다.
+            en: On each node, set the name that its ACL has, restart iscsid, discover the target and log in, as in section 3.
+          command: {machine: node4, type: lsblk --scsi}
+        - goal: restored
+          nudge:
+            ko: 타깃을 중지해도 저장된 설정에서 다시 살아납니다.
+            en: A target that is only stopped comes back from its saved configuration.
+          diagnosis:
+            ko: 4절처럼 로그아웃한 뒤 node4를 되돌립니다. 스냅샷이 없으면 node4에서 targetcli clearconfig confirm=true와 targetcli saveconfig를 실행합니다.
+            en: Log out and restore node4, as in section 4. Without a snapshot, run targetcli clearconfig confirm=true and targetcli saveconfig there.
+          command: {machine: host, type: virsh snapshot-list node4}
     exercise:
       lab: iscsi
       rebuilds: [backstores]
@@ -153,6 +211,39 @@ steps:
               otherwise:
                 ko: node1에서 암호 없이 $node에 접속할 수 없거나, 그 노드의 pcs가 0.11.7이 아닙니다.
                 en: node1 can't log in to $node without a password, or pcs is not 0.11.7 there.
+      hints:
+        - goal: device
+          nudge:
+            ko: fence_scsi에는 모든 노드의 에이전트와 모든 노드에 보이는 디스크가 필요합니다.
+            en: fence_scsi needs its agent on every node, and a disk that they all see.
+          diagnosis:
+            ko: 1절처럼 에이전트를 설치하고 장치를 만듭니다. 시작하지 못했다면 Failed Resource Actions에 이유가 있습니다.
+            en: Install the agents and create the device, as in section 1. If it didn't start, Failed Resource Actions says why.
+          command: {machine: node1, type: pcs status}
+        - goal: fenced
+          nudge:
+            ko: fence_scsi는 노드의 전원을 끄지 않고 디스크에서 그 노드의 키를 지웁니다.
+            en: fence_scsi removes a node's key from the disk, and leaves its power on.
+          diagnosis:
+            ko: 장치가 시작된 뒤 2절처럼 node2를 펜싱합니다. Fencing History에 성공 여부가 나옵니다.
+            en: Once the device has started, fence node2, as in section 2. Fencing History says whether that succeeded.
+          command: {machine: node1, type: pcs status --full}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제에서는 클러스터와 타깃을 처음부터 다시 만듭니다.
+            en: The exercise builds the cluster and the target from the beginning.
+          diagnosis:
+            ko: 3절처럼 네 머신을 모두 nodeN-pcs-setup으로 되돌립니다. 스냅샷이 없으면 클러스터를 삭제하고, 타깃의 설정을 비운 뒤 저장합니다.
+            en: Return all four machines to nodeN-pcs-setup, as in section 3. Without those snapshots, destroy the cluster, and clear and save the target's configuration.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
+        - goal: ready
+          nudge:
+            ko: 롤백하면 스냅샷 뒤에 설정한 주소, 이름, 패키지, 키가 모두 사라집니다.
+            en: A rollback discards the addresses, names, packages and keys that came after the snapshot.
+          diagnosis:
+            ko: 롤백한 뒤 3절의 나머지 명령을 실행합니다. pcs는 버전을 지정해 설치합니다. 무엇이 빠졌는지는 목표 아래에 나옵니다.
+            en: After the rollback, run the rest of section 3, which installs pcs by its version. The line under the goal names what is missing.
+          command: {machine: node1, type: rpm -q pcs; hostname; ip -brief address; cat /etc/hosts}
     exercise:
       lab: pcs-lab-2025
       rebuilds: [cluster, backstores]
@@ -209,6 +300,31 @@ steps:
               otherwise: {ko: $node의 /dev/vdb가 없거나 비어 있지 않습니다., en: '/dev/vdb on $node is missing, or not empty.'}
             - holds: machines.node1.cluster.quorate
               otherwise: {ko: node1이 아직 클러스터에 합류하지 않았습니다., en: node1 has not joined the cluster yet.}
+      hints:
+        - goal: disks
+          nudge:
+            ko: 미러의 사본은 노드마다 자기 디스크에 있어야 합니다.
+            en: Each copy of a mirror needs a disk of the node's own.
+          diagnosis:
+            ko: 1절처럼 호스트에서 이미지를 만들고 node1, node2, node3에 vdb로 연결합니다.
+            en: On the host, create an image for each of node1, node2 and node3, and attach it as vdb, as in section 1.
+          command: {machine: host, type: 'for n in node{1..3}; do virsh domblklist $n; done'}
+        - goal: mirror
+          nudge:
+            ko: 두 노드가 연결되고 원본이 정해져야 동기화가 시작됩니다.
+            en: The copies synchronize only once the nodes are connected and one is the source.
+          diagnosis:
+            ko: 2절처럼 두 노드에서 포트를 열고 리소스를 올린 뒤, 한 노드에서 drbdadm primary --force를 실행하고 기다립니다.
+            en: Open the port and bring the resource up on both nodes, as in section 2. Then run drbdadm primary --force on one, and wait.
+          command: {machine: node1, type: drbdadm status || echo DRBD is not set up on node1.}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제에서는 빈 디스크에 미러를 다시 만듭니다.
+            en: The exercise builds the mirror again, on empty disks.
+          diagnosis:
+            ko: 4절처럼 node1과 node2를 before-drbd로 되돌리고 node1에서 클러스터를 시작합니다. 스냅샷이 없으면 미러를 내리고, 볼륨 그룹과 패키지를 제거한 뒤 vdb에 wipefs -a를 실행합니다.
+            en: Return node1 and node2 to before-drbd and start the cluster on node1, as in section 4. Without those snapshots, take the mirror down, remove its volume group and packages, and run wipefs -a on vdb.
+          command: {machine: host, type: for n in node1 node2; do virsh snapshot-list $n; done}
     exercise:
       lab: drbd-by-hand
       rebuilds: [drbd9x-utils]
@@ -245,6 +361,32 @@ steps:
               otherwise: {ko: ACL이 꺼져 있습니다., en: ACLs are disabled.}
             - holds: cib('node1', "//acl_role[acl_permission/@kind='read'][@id=//acl_target/role/@id]")
               otherwise: {ko: 읽기 역할을 가진 사용자가 없습니다., en: No user has a role with a read permission.}
+      hints:
+        - &members-hint
+          goal: members
+          nudge:
+            ko: 이 단계에는 공유 디스크에 연결되어 리소스를 실행할 수 있는 노드 네 대가 필요합니다.
+            en: This step needs four nodes that see the shared disks and can run resources.
+          diagnosis:
+            ko: 빠진 노드는 타깃에 로그인한 뒤 전체 이름으로 pcs cluster node add를 실행해 추가합니다. 오프라인인 노드는 시작하고, 스탠바이와 유지보수 모드는 해제합니다.
+            en: Log a missing node in to the target, and add it by its full name with pcs cluster node add. Start a node that is offline, and end any standby or maintenance.
+          command: {machine: node1, type: pcs status nodes; lsblk --scsi}
+        - goal: web
+          nudge:
+            ko: 연습문제에서는 web이라는 리소스로 권한을 확인합니다.
+            en: The exercise tries its permissions on a resource named web.
+          diagnosis:
+            ko: 2절처럼 web을 만듭니다. 펜스 장치가 동작하지 않으면 클러스터는 리소스를 시작하지 않습니다.
+            en: Create web, as in section 2. The cluster doesn't start it unless the fence device works.
+          command: {machine: node1, type: pcs status}
+        - goal: reader
+          nudge:
+            ko: ACL은 켜야 적용되고, 역할은 사용자에게 주어야 적용됩니다.
+            en: ACLs apply only once they are enabled, and a role only once a user has it.
+          diagnosis:
+            ko: 2절처럼 ACL을 켜고 읽기 역할을 만든 뒤 사용자에게 줍니다.
+            en: Enable ACLs, create a role that reads, and give it to a user, as in section 2.
+          command: {machine: node1, type: pcs acl}
     exercise:
       lab: acl
       # The slides have enabled ACLs, so an attempt must disable them to be without.
@@ -275,6 +417,32 @@ steps:
             - holds: "!cib('node1', '//alert')"
               otherwise: {ko: 알림이 아직 있습니다., en: An alert is still there.}
         - *four-online
+      hints:
+        - goal: alert
+          nudge:
+            ko: 알림 설정은 모든 노드에 전달되지만 스크립트와 로그 파일은 전달되지 않습니다.
+            en: The cluster copies an alert's configuration to every node, but not its script or log file.
+          diagnosis:
+            ko: 1절처럼 네 노드 모두에 스크립트와 hacluster가 쓸 수 있는 파일을 만든 뒤, 알림을 만들고 수신자를 추가합니다.
+            en: On all four nodes, install the script and a file that hacluster may write. Then create the alert and add its recipient, as in section 1.
+          command: {machine: node1, type: pcs alert; ls -l /var/lib/pacemaker}
+        - goal: mailer
+          nudge:
+            ko: 알림은 이벤트가 일어난 노드에서 메일을 보냅니다.
+            en: An alert sends its mail from the node where the event happened.
+          diagnosis:
+            ko: 2절처럼 네 노드 모두에 postfix와 s-nail을 설치하고 postfix를 시작합니다.
+            en: Install postfix and s-nail on all four nodes, and start postfix, as in section 2.
+          command: {machine: node1, type: rpm -q postfix s-nail; systemctl list-units --all 'postfix*'}
+        - goal: cleared
+          nudge:
+            ko: 연습문제에서는 알림을 새로 만듭니다.
+            en: The exercise creates its own alerts.
+          diagnosis:
+            ko: 3절처럼 시연에서 만든 알림을 모두 삭제합니다.
+            en: Remove the demonstration's alerts, as in section 3.
+          command: {machine: node1, type: pcs alert}
+        - *members-hint
     exercise:
       lab: alerts-2025
       # node4 is a member.
@@ -299,6 +467,24 @@ steps:
           id: destroyed
           text: {ko: 어느 노드에도 클러스터가 없습니다., en: No node is in a cluster.}
           checks: [*running, *no-cluster]
+      hints:
+        - goal: paired
+          nudge:
+            ko: 복구 사이트는 별도의 클러스터이고, 주 사이트에서 등록합니다.
+            en: A recovery site is a second cluster, which you register from the primary site.
+          diagnosis:
+            ko: 2절처럼 기존 클러스터를 삭제하고 두 개를 만든 뒤, node1에서 node3을 복구 사이트로 지정합니다.
+            en: Destroy your cluster and set up two, as in section 2. Then, on node1, name node3 as the recovery site.
+          command: {machine: node1, type: pcs dr config || pcs status nodes}
+        - &destroyed-hint
+          goal: destroyed
+          nudge:
+            ko: 연습문제에서는 클러스터를 새로 만듭니다.
+            en: The exercise sets up its own cluster.
+          diagnosis:
+            ko: 4절처럼 클러스터를 삭제합니다. 설정이 남은 노드에서는 pcs cluster destroy --force를 직접 실행하고, 꺼진 머신은 먼저 켭니다.
+            en: Destroy the cluster, as in section 4. On a node that still has its configuration, run pcs cluster destroy --force. Switch it on first if it is off.
+          command: {machine: node1, type: 'for n in node{1..4}; do echo $n; ssh $n ls /etc/corosync; done'}
     exercise:
       lab: dr-2025
       rebuilds: [cluster]
@@ -362,6 +548,49 @@ steps:
           checks:
             - holds: machines.node1.cluster.resources.exists(id, runs(id) != '' && preference(runs(id), id) > 0)
               otherwise: {ko: 위치 제약 조건이 선호하는 노드에서 실행 중인 리소스가 없습니다., en: No resource is running on a node that a location constraint prefers.}
+      hints:
+        - &disks-hint
+          goal: disks
+          nudge:
+            ko: 새 LUN은 세션을 다시 스캔한 노드에만 보입니다.
+            en: A node sees a new LUN only after it rescans its session.
+          diagnosis:
+            ko: node4의 타깃에 LUN이 여섯 개 있어야 합니다. 부족한 LUN을 추가하고 저장한 뒤, 노드마다 iscsiadm -m session --rescan을 실행합니다. node.startup은 automatic이어야 합니다.
+            en: The target on node4 needs six LUNs. Add and save the missing ones, then run iscsiadm -m session --rescan on each node. node.startup must be automatic.
+          command: {machine: node1, type: lsblk --scsi}
+        - goal: snapshots
+          nudge:
+            ko: 마지막 두 단계는 이 스냅샷에서 시작합니다.
+            en: The last two steps begin from these snapshots.
+          diagnosis:
+            ko: 2절처럼 디스크를 추가한 뒤, 클러스터를 만들기 전에 네 머신의 스냅샷을 만듭니다.
+            en: Take a snapshot of all four machines after you add the disks and before you set up the cluster, as in section 2.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
+        - &cluster-hint
+          goal: cluster
+          nudge:
+            ko: 이후의 서비스는 모두 node1, node2, node3의 클러스터 하나에서 실행됩니다.
+            en: All later services run in one cluster of node1, node2 and node3.
+          diagnosis:
+            ko: ha_cluster_lab을 node4 없이 --start --enable로 만듭니다. 이미 있다면 모든 노드에서 시작하고 부팅할 때도 시작하게 한 뒤, 스탠바이와 유지보수 모드를 해제합니다.
+            en: Set up ha_cluster_lab without node4, with --start --enable. If it exists, start and enable it on all nodes, and end any standby or maintenance.
+          command: {machine: node1, type: pcs status || echo No cluster runs on node1.}
+        - goal: quorum-device
+          nudge:
+            ko: 쿼럼 장치는 클러스터 밖의 서버와 멤버마다의 클라이언트로 이루어집니다.
+            en: A quorum device has a server outside the cluster, and a client on every member.
+          diagnosis:
+            ko: 4절처럼 멤버에는 corosync-qdevice를, node4에는 corosync-qnetd를 설치합니다. node4에서 서버를 설정한 뒤 클러스터에 추가합니다.
+            en: Install corosync-qdevice on the members and corosync-qnetd on node4, as in section 4. Set up the server there, then add it to the cluster.
+          command: {machine: node1, type: pcs quorum config}
+        - goal: placed
+          nudge:
+            ko: 리소스는 점수가 가장 높은 노드에서 실행됩니다.
+            en: A resource runs on the node with the highest score.
+          diagnosis:
+            ko: 5절처럼 펜싱을 끄고 리소스와 위치 제약 조건을 만듭니다. 리소스가 시작된 뒤에 삭제합니다.
+            en: Disable fencing, and create a resource and its location constraint, as in section 5. Let it start before you delete it.
+          command: {machine: node1, type: crm_simulate -sL}
 
   - id: lvm
     title: {ko: 클러스터의 LVM2, en: LVM2 in a cluster}
@@ -388,6 +617,33 @@ steps:
           checks:
             - running: ha_lvm_group vgname=vg_ha_lvm
             - running: ha_lvm_group directory=/home/lvm_directory
+      hints:
+        - *disks-hint
+        - *cluster-hint
+        - goal: fencing
+          nudge:
+            ko: 클러스터는 노드를 펜싱한 뒤에야 그 노드의 볼륨을 넘겨받습니다.
+            en: The cluster takes over a node's volume only after it has fenced that node.
+          diagnosis:
+            ko: 1절처럼 모든 멤버에 에이전트를 설치하고, 세 노드가 모두 pcmk_host_list에 있는 펜스 장치를 만듭니다. stonith-enabled도 켜져 있어야 합니다.
+            en: Install the agents on every member, and create a fence device whose pcmk_host_list has all three, as in section 1. stonith-enabled must be on too.
+          command: {machine: node1, type: pcs stonith config; pcs stonith status}
+        - goal: identity
+          nudge:
+            ko: LVM은 시스템 ID로 볼륨 그룹을 어느 노드가 소유하는지 구별합니다.
+            en: LVM tells by the system ID which node owns a volume group.
+          diagnosis:
+            ko: 2절처럼 세 멤버 모두에서 system_id_source를 uname으로 설정합니다.
+            en: Set system_id_source to uname on all three members, as in section 2.
+          command: {machine: node1, type: 'for n in node{1..3}; do ssh $n lvm systemid; done'}
+        - goal: volume
+          nudge:
+            ko: 이후의 단계는 이 그룹과 볼륨 그룹을 이름으로 가리킵니다.
+            en: The later steps know this group and its volume group by their names.
+          diagnosis:
+            ko: 2절처럼 vg_ha_lvm을 만들고, 3절처럼 ha_lvm_group에 LVM-activate와 /home/lvm_directory의 Filesystem을 차례로 넣습니다.
+            en: Create vg_ha_lvm, as in section 2. Then give ha_lvm_group an LVM-activate, followed by a Filesystem on /home/lvm_directory, as in section 3.
+          command: {machine: node1, type: vgs --foreign -o+systemid; pcs resource status}
     exercise:
       lab: lvm-2025
       # The guard for all earlier services stands in for it, here and below.
@@ -420,6 +676,32 @@ steps:
           checks:
             - holds: size(resources('nfsserver|exportfs|nfsnotify') + resources('IPaddr2 ip=192.168.90.250')) == 0
               otherwise: &left-over {ko: 시연에서 만든 리소스가 아직 있습니다., en: Resources of the demonstration are still there.}
+      hints:
+        - &base-hint
+          goal: base
+          nudge:
+            ko: 이 단계는 LVM 단계의 클러스터와 볼륨을 사용합니다.
+            en: This step uses the cluster and the volume of the LVM step.
+          diagnosis:
+            ko: 스냅샷을 만들거나 되돌린 뒤에는 pcs cluster start --all로 클러스터를 다시 시작합니다. ha_lvm_group을 삭제했다면 LVM 슬라이드처럼 다시 만듭니다.
+            en: After you take or revert the snapshots, start the cluster again with pcs cluster start --all. If you have deleted ha_lvm_group, create it as on the LVM slides.
+          command: {machine: node1, type: pcs status || echo No cluster runs on node1.}
+        - goal: built
+          nudge:
+            ko: 그룹은 순서대로 시작하므로, 시작하지 못한 첫 멤버가 나머지를 막습니다.
+            en: A group starts in order, so the first member that can't start holds back the rest.
+          diagnosis:
+            ko: 2절처럼 모든 멤버에 nfs-utils를 설치하고, 3절의 순서대로 서버, 내보내기, 주소를 ha_lvm_group에 추가합니다.
+            en: Install nfs-utils on every member, as in section 2. Then add the server, the exports and the address to ha_lvm_group, in the order of section 3.
+          command: {machine: node1, type: pcs status}
+        - goal: rolled-back
+          nudge:
+            ko: 노드에는 NFS 서버가 하나뿐이고, 연습문제에서 그 서버가 필요합니다.
+            en: A node has only one NFS server, and the exercise needs it.
+          diagnosis:
+            ko: 5절처럼 클러스터를 중지하고 네 머신을 모두 before-nfs 스냅샷으로 되돌립니다. 스냅샷이 없으면 3절에서 만든 리소스를 삭제합니다.
+            en: Stop the cluster and return all four machines to before-nfs, as in section 5. Without those snapshots, delete the resources of section 3.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: nfs-2025
       # The last exercise has taken sdc.
@@ -447,6 +729,24 @@ steps:
             - each: *members
               holds: "!('httpd' in machines.$node.packages)"
               otherwise: {ko: $node에 아직 httpd가 설치되어 있습니다., en: httpd is still installed on $node.}
+      hints:
+        - *base-hint
+        - goal: built
+          nudge:
+            ko: 에이전트는 상태 페이지로 아파치를 감시합니다.
+            en: The agent monitors Apache through its status page.
+          diagnosis:
+            ko: 2절처럼 모든 멤버에 httpd와 상태 페이지를 준비하고, 3절처럼 ha_httpd 그룹에 마운트, 192.168.90.210, 서버를 넣습니다.
+            en: Give every member httpd and the status page, as in section 2. Then give the group ha_httpd the mount, 192.168.90.210 and the server, as in section 3.
+          command: {machine: node1, type: pcs status}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제의 사이트에는 같은 노드의 80번 포트와 문서 루트가 필요합니다.
+            en: The exercise's site needs port 80 and the document root of the same node.
+          diagnosis:
+            ko: 4절처럼 클러스터를 중지하고 네 머신을 모두 before-apache 스냅샷으로 되돌립니다. 스냅샷이 없으면 ha_httpd 그룹을 삭제하고 모든 멤버에서 httpd를 제거합니다.
+            en: Stop the cluster and return all four machines to before-apache, as in section 4. Without those snapshots, delete the group ha_httpd, and remove httpd from every member.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: apache-2025
       rebuilds: [httpd]
@@ -476,6 +776,24 @@ steps:
             - each: *members
               holds: "!('dlm' in machines.$node.packages) && !has(lvm('$node').vgs.vg_gfs2)"
               otherwise: {ko: $node에 아직 dlm이나 vg_gfs2가 있습니다., en: $node still has dlm or vg_gfs2.}
+      hints:
+        - *base-hint
+        - goal: built
+          nudge:
+            ko: GFS2에는 노드마다 잠금 관리자와 저널이 필요합니다.
+            en: GFS2 needs the lock managers and a journal for each node.
+          diagnosis:
+            ko: 2절처럼 controld와 lvmlockd의 그룹을 클론으로 만듭니다. 3절처럼 클러스터의 이름과 저널 세 개로 파일 시스템을 만들고, 그 그룹도 클론으로 만듭니다.
+            en: Clone a group of controld and lvmlockd, as in section 2. Then make the file system with the cluster's name and three journals, and clone its group, as in section 3.
+          command: {machine: node1, type: pcs status}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제에서는 잠금 관리자부터 다시 만듭니다.
+            en: The exercise builds all of this again, beginning with the lock managers.
+          diagnosis:
+            ko: 4절처럼 클러스터를 중지하고 네 머신을 모두 before-gfs2 스냅샷으로 되돌립니다. 스냅샷이 없으면 gfs2_vg 그룹, vg_gfs2, gfs2_locking 그룹을 차례로 삭제하고 모든 멤버에서 dlm을 제거합니다.
+            en: Stop the cluster and return all four machines to before-gfs2, as in section 4. Without those snapshots, delete the group gfs2_vg, then vg_gfs2, then the group gfs2_locking, and remove dlm from every member.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: gfs2-2025
       rebuilds: [dlm]
@@ -517,6 +835,32 @@ steps:
             - each: *members
               holds: "!('tomcat' in machines.$node.packages)"
               otherwise: {ko: $node에 아직 tomcat이 설치되어 있습니다., en: tomcat is still installed on $node.}
+      hints:
+        - goal: application
+          nudge:
+            ko: 클러스터는 파일과 방화벽 규칙을 다른 노드로 복사하지 않습니다.
+            en: The cluster copies neither files nor firewall rules to other nodes.
+          diagnosis:
+            ko: 1절처럼 세 멤버 모두에서 /root/ROOT.war를 만들고, 8080번 포트를 영구 허용한 뒤 방화벽을 다시 읽습니다.
+            en: On all three members, pack /root/ROOT.war, allow port 8080 permanently and reload the firewall, as in section 1.
+          command: {machine: node1, type: 'for n in node{1..3}; do ssh $n ''ls /root/ROOT.war; firewall-cmd --list-ports''; done'}
+        - *base-hint
+        - goal: built
+          nudge:
+            ko: 서비스를 넘겨받을 노드마다 Tomcat이 있어야 합니다.
+            en: Every node that may take over needs Tomcat.
+          diagnosis:
+            ko: 3절처럼 모든 멤버에 tomcat을 설치하고, 192.168.90.220과 서비스를 한 그룹에 넣습니다.
+            en: Install tomcat on every member, and put 192.168.90.220 and the service into one group, as in section 3.
+          command: {machine: node1, type: pcs status}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제에서는 Tomcat을 설치부터 다시 합니다.
+            en: The exercise begins with installing Tomcat.
+          diagnosis:
+            ko: 4절처럼 클러스터를 중지하고 네 머신을 모두 before-tomcat 스냅샷으로 되돌립니다. 스냅샷이 없으면 tomcat 그룹을 삭제하고 모든 멤버에서 tomcat 패키지를 제거합니다.
+            en: Stop the cluster and return all four machines to before-tomcat, as in section 4. Without those snapshots, delete the group tomcat, and remove the package from every member.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: tomcat
       replace:
@@ -559,6 +903,32 @@ steps:
             - each: *members
               probe: {machine: $node, run: '! rpm -q postgresql-server && ! blkid /dev/vdc'}
               otherwise: {ko: $node에 아직 postgresql-server가 있거나 /dev/vdc가 비어 있지 않습니다., en: '$node still has postgresql-server, or /dev/vdc is not empty.'}
+      hints:
+        - goal: prepared
+          nudge:
+            ko: 미러에는 노드마다 자기 디스크와 열린 포트가 필요합니다.
+            en: A mirror needs a separate disk and an open port on each node.
+          diagnosis:
+            ko: 1절처럼 세 멤버에 vdc를 연결하고 DRBD를 설치한 뒤, 방화벽에서 7789-7790번 포트와 postgresql을 허용합니다.
+            en: Attach vdc to the three members and install DRBD, then allow ports 7789-7790 and postgresql, as in section 1.
+          command: {machine: node1, type: lsblk; rpm -q drbd9x-utils; firewall-cmd --list-all}
+        - *base-hint
+        - goal: built
+          nudge:
+            ko: 데이터베이스는 미러가 승격된 노드에서만 시작할 수 있습니다.
+            en: The database can start only on the node where the mirror is promoted.
+          diagnosis:
+            ko: 3절처럼 미러를 동기화하고 그 위에 데이터베이스를 초기화합니다. 4절처럼 승격 가능한 클론을 만들고 그룹을 승격된 사본에 묶습니다.
+            en: Synchronize the mirror and initialize the database on it, as in section 3. Then create the promotable clone, and tie the group to its promoted copy, as in section 4.
+          command: {machine: node1, type: pcs status}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제에서는 빈 디스크에 미러와 데이터베이스를 다시 만듭니다.
+            en: The exercise builds the mirror and the database again, on empty disks.
+          diagnosis:
+            ko: 5절처럼 클러스터를 중지하고 네 머신을 모두 before-pgsql 스냅샷으로 되돌립니다. 스냅샷이 없으면 4절의 리소스를 삭제하고, 모든 멤버에서 postgresql-server를 제거한 뒤 vdc에 wipefs -a를 실행합니다.
+            en: Stop the cluster and return all four machines to before-pgsql, as in section 5. Without those snapshots, delete the resources of section 4. On every member, remove postgresql-server and run wipefs -a on vdc.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: pgsql-drbd
       rebuilds: [postgresql-server]
@@ -604,6 +974,32 @@ steps:
             - each: *members
               probe: {machine: $node, run: '! rpm -q mariadb-server && ! blkid /dev/vdd'}
               otherwise: {ko: $node에 아직 mariadb-server가 있거나 /dev/vdd가 비어 있지 않습니다., en: '$node still has mariadb-server, or /dev/vdd is not empty.'}
+      hints:
+        - goal: prepared
+          nudge:
+            ko: 두 번째 미러에는 별도의 디스크와 포트가 필요합니다.
+            en: The second mirror needs its own disk and port.
+          diagnosis:
+            ko: 1절처럼 세 멤버에 vdd를 연결하고 방화벽에서 mysql을 허용합니다. DRBD와 7790번 포트는 PostgreSQL 슬라이드의 1절에서 준비합니다.
+            en: Attach vdd to the three members and allow mysql, as in section 1. DRBD and port 7790 come from section 1 of the PostgreSQL slides.
+          command: {machine: node1, type: lsblk; rpm -q drbd9x-utils; firewall-cmd --list-all}
+        - *base-hint
+        - goal: built
+          nudge:
+            ko: MariaDB는 bind-address의 주소가 노드에 있어야 시작합니다.
+            en: MariaDB starts only if its node has the address of bind-address.
+          diagnosis:
+            ko: 4절처럼 모든 멤버에 mariadb-server를 설치하고, 그룹에 192.168.90.230과 서버를 차례로 넣습니다.
+            en: Install mariadb-server on every member, and give the group 192.168.90.230 and then the server, as in section 4.
+          command: {machine: node1, type: pcs status}
+        - goal: rolled-back
+          nudge:
+            ko: 연습문제는 이 미러와 서버가 없는 상태에서 시작합니다.
+            en: The exercise begins without this mirror and this server.
+          diagnosis:
+            ko: 5절처럼 클러스터를 중지하고 네 머신을 모두 before-mariadb 스냅샷으로 되돌립니다. 스냅샷이 없으면 mariadb 그룹을 삭제하고, 모든 멤버에서 resource2를 내리고 mariadb-server를 제거한 뒤 vdd에 wipefs -a를 실행합니다.
+            en: Stop the cluster and return all four machines to before-mariadb, as in section 5. Without those snapshots, delete the group mariadb. On every member, take resource2 down, remove mariadb-server and run wipefs -a on vdd.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: mariadb-drbd
       rebuilds: [mariadb-server]
@@ -750,6 +1146,24 @@ steps:
             - holds: size(machines.node1.cluster.nodes) == 2 && 'auto_tie_breaker' in machines.node1.cluster.quorumOptions
               otherwise: {ko: auto_tie_breaker를 켠 2노드 클러스터가 실행 중이 아닙니다., en: No cluster of two runs with auto_tie_breaker.}
         - *destroyed
+      hints:
+        - goal: reset
+          nudge:
+            ko: 연습문제는 서비스가 없는 노드에서 시작합니다.
+            en: The exercise begins on nodes without services.
+          diagnosis:
+            ko: 2절처럼 클러스터를 중지하고 네 머신을 모두 before-services로 되돌립니다. 스냅샷이 없으면 클러스터를 삭제하고 httpd, mariadb-server, postgresql-server를 제거합니다.
+            en: Stop the cluster and return all four machines to before-services, as in section 2. Without those snapshots, destroy the cluster, and remove httpd, mariadb-server and postgresql-server.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
+        - goal: pair
+          nudge:
+            ko: 쿼럼 옵션은 클러스터가 중지된 동안에만 바꿀 수 있습니다.
+            en: Quorum options change only while the cluster is stopped.
+          diagnosis:
+            ko: 3절처럼 node1과 node2로 클러스터를 만듭니다. 중지하고 auto_tie_breaker=1을 설정한 뒤 다시 시작합니다.
+            en: Set up a cluster of node1 and node2, as in section 3. Stop it, set auto_tie_breaker=1, and start it again.
+          command: {machine: node1, type: pcs quorum config || echo No cluster is set up on node1.}
+        - *destroyed-hint
     exercise:
       lab: two-node
       rebuilds: [cluster]
@@ -777,6 +1191,23 @@ steps:
             - each: *members
               holds: "['/dev/sdb', '/dev/sdc'].all(disk, disk in lvm('$node').unused)"
               otherwise: {ko: $node에서 sdb나 sdc가 없거나 비어 있지 않습니다., en: 'On $node, sdb or sdc is missing, or not empty.'}
+      hints:
+        - goal: built
+          nudge:
+            ko: 클론은 모든 노드에서 그룹의 멤버를 순서대로 시작합니다.
+            en: A clone starts its group's members in order, on every node.
+          diagnosis:
+            ko: 1절처럼 펜싱이 있는 클러스터를 만들고, 2절처럼 잠금 관리자와 볼륨을 준비합니다. 3절처럼 볼륨, 마운트, HAProxy의 그룹을 클론으로 만듭니다.
+            en: Set up a cluster with fencing, then the lock managers and the volume, as in sections 1 and 2. Clone a group of the volume, the mount and HAProxy, as in section 3.
+          command: {machine: node1, type: pcs status}
+        - goal: reset
+          nudge:
+            ko: 종합문제는 클러스터가 없고 디스크가 빈 상태에서 시작합니다.
+            en: The final exercise begins with no cluster and empty disks.
+          diagnosis:
+            ko: 4절처럼 클러스터를 중지하고 네 머신을 모두 before-services로 되돌립니다. 공유 디스크의 내용은 node4에 있으므로 node4도 되돌려야 합니다.
+            en: Stop the cluster and return all four machines to before-services, as in section 4. That includes node4, which holds the shared disks' contents.
+          command: {machine: host, type: 'for n in node{1..4}; do virsh snapshot-list $n; done'}
     exercise:
       lab: wordpress-2025
       rebuilds: [cluster]

@@ -1,4 +1,4 @@
-// What a student finds at the checkpoints of the whole course.
+// What a student finds at the checkpoints of the whole course, in both editions.
 import { expect, test } from 'vitest';
 import { observe } from '../../../src/analysis/judge/observe';
 import { labCatalogue } from '../../../src/cli/labs';
@@ -9,23 +9,19 @@ import { labServiceOf } from '../../../src/views/lab-service';
 import { waitsOf } from '../../../src/views/waits';
 
 const course = labCatalogue();
-const parts = course.parts.filter(({ of }) => of === 'whole-course');
+const slides = course.parts.filter(({ kind }) => kind === 'slides');
 const SLOW = { timeout: 900_000 };
 
-test.each(parts.filter(({ kind }) => kind === 'slides'))(
-  '$id: each goal has a hint with a command',
-  SLOW,
-  async ({ id }) => {
-    const loaded = await course.load(id);
-    const { lab } = loaded;
-    const start = await loaded.start(1);
-    const open = await unmetVisibleGoals(lab, start);
+test.each(slides)('$id: each goal has a hint with a command', SLOW, async ({ id }) => {
+  const loaded = await course.load(id);
+  const { lab } = loaded;
+  const start = await loaded.start(1);
+  const open = await unmetVisibleGoals(lab, start);
 
-    expect(missingHints(lab)).toEqual([]);
-    expect(open).not.toEqual([]);
-    for (const { goal } of open) expect.soft((await nextHint(lab, start, goal))?.command, goal).toBeTruthy();
-  },
-);
+  expect(missingHints(lab)).toEqual([]);
+  expect(open).not.toEqual([]);
+  for (const { goal } of open) expect.soft((await nextHint(lab, start, goal))?.command, goal).toBeTruthy();
+});
 
 test("no timer shows the grace period of the NFS demonstration's deleted server", SLOW, async () => {
   const start = await (await course.load('whole-course--nfs')).start(1);
