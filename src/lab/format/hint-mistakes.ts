@@ -72,6 +72,17 @@ export const HINTS = {
       ko: [`맞는 힌트가 없습니다. ${goal}: ${reason.ko}`, 'when이 없는 힌트를 마지막에 추가합니다.'],
       en: [`no hint for ${goal}: ${reason.en}`, 'add a last hint without "when"'],
     }),
+  breaksGuard: (command: string, goal: string, reason: Translated) =>
+    say({
+      ko: [
+        `${command} 명령까지 힌트를 따르면 지켜야 할 조건이 깨집니다. ${goal}: ${reason.ko}`,
+        'replace로 그 힌트의 값을 바꾸거나, 이 단계에 맞는 힌트를 추가합니다.',
+      ],
+      en: [
+        `the hints up to ${command} break the guard ${goal}: ${reason.en}`,
+        "change that hint's values with replace, or give the step a hint of its own",
+      ],
+    }),
   useless: (command: string, goal: string, reason: Translated) =>
     say({
       ko: [

@@ -9,7 +9,7 @@ import { type Problem, placed } from '../format/problem';
 import type { ActionFile } from '../format/schema';
 import { performAction } from '../grading/actions';
 import { adviceFor, afterTyping, lastResort } from '../grading/advice';
-import { unmetVisibleGoals } from '../grading/goals';
+import { unmetVisibleGoals, type Verdict } from '../grading/goals';
 import { latchGoals, settle } from '../grading/settle';
 import { originOf, startOf } from '../worlds/start-of';
 
@@ -64,6 +64,7 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
       ? start
       : { ...start, lab: { ...start.lab, deadline: undefined, handedIn: undefined } };
   world = await settledOf(lab)(world);
+  const first = world;
   let former = '';
   let wasReset = false;
   for (let typed = 0; ; typed++) {
@@ -72,7 +73,8 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
     if (!open) return { typed, stuck: null };
     const { goal, reason } = open;
     const { command, ladder, onlyLooks } = (await adviceFor(lab, world, goal)) ?? {};
-    if ((!command || onlyLooks) && (await isLost(lab, world))) return { typed, stuck: null };
+    const lost = (!command || onlyLooks) && (await lostGuard(lab, world));
+    if (lost) return { typed, stuck: await harmDone(lab, first, lost, former) };
     if (!command && !ladder) {
       const last = lab.hints.findLast((each) => each.goal === goal)?.at ?? -1;
       return { typed, stuck: { ...lab.source.place(['hints', last, 'when']), ...HINTS.noneFits(goal, reason) } };
@@ -96,12 +98,19 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
 }
 
 /** Only undo brings back what a guard protects, if it has no hints or only one that looks. */
-async function isLost(lab: Lab, world: World): Promise<boolean> {
-  for (const { goal } of await unmetVisibleGoals(lab, world)) {
+async function lostGuard(lab: Lab, world: World): Promise<Verdict | undefined> {
+  for (const verdict of await unmetVisibleGoals(lab, world)) {
+    const { goal } = verdict;
     if (!lab.goals.some(({ id, guard }) => guard && id === goal)) continue;
-    if (!lab.hints.some((hint) => hint.goal === goal) || (await lastResort(lab, world, goal))) return true;
+    if (!lab.hints.some((hint) => hint.goal === goal) || (await lastResort(lab, world, goal))) return verdict;
   }
-  return false;
+  return undefined;
+}
+
+/** A step's hints were written for other machines, so they may take what an earlier service has. */
+async function harmDone(lab: Lab, first: World, { goal, reason }: Verdict, line: string): Promise<Problem | null> {
+  if (!lab.part || (await lostGuard(lab, first))) return null;
+  return { ...lab.source.place(['hints']), ...HINTS.breaksGuard(line, goal, reason) };
 }
 
 async function fromStart(lab: Lab, student: World, actions: readonly ActionFile[]): Promise<World> {

@@ -1,15 +1,20 @@
 import { expect, test } from 'vitest';
 import { problemText } from '../../../src/lab/format/problem';
+import type { Demand } from '../../../src/lab/prover/demands';
 import { requirementsOf } from '../../../src/lab/prover/requirements/read';
 import { checkSteps } from '../../../src/lab/steps/check-steps';
 import { obstaclesToBegin } from '../../../src/lab/steps/enter';
-import { DAY_YAML, dayCatalogue } from './day';
+import { DAY_YAML, dayCatalogue, NEW_ADDRESS } from './day';
 
-async function check(changed: Record<string, string>, steps?: string[]) {
+async function check(
+  changed: Record<string, string>,
+  steps?: string[],
+  only: Demand[] = ['nothing', 'solution', 'near-miss'],
+) {
   const catalogue = dayCatalogue(changed);
   const proof = await checkSteps(await catalogue.files('day'), {
     find: (id) => catalogue.lab(id),
-    only: ['nothing', 'solution', 'near-miss'],
+    only,
     steps,
   });
   const problems = proof.findings.flatMap((finding) => finding.problems).map((each) => problemText(each, 'en'));
@@ -76,6 +81,19 @@ test('every part is proved from its checkpoint', async () => {
     demand: "address, exercise: wrong/stops-website.sh doesn't pass",
     goals: ['earlier'],
   });
+});
+
+test.each([
+  [NEW_ADDRESS, []],
+  [
+    `pcs resource delete website; ${NEW_ADDRESS}`,
+    [expect.stringMatching(/delete website.* break the guard earlier: web /)],
+  ],
+])('a hint must leave the earlier services working, unless an attempt has broken them: %s', async (type, expected) => {
+  const hint = `{goal: runs, nudge: Look., diagnosis: It is missing., command: {machine: node1, type: ${type}}}`;
+  const { problems } = await check({ 'day/lab.yaml': `${DAY_YAML}      hints: [${hint}]\n` }, ['address'], ['hints']);
+
+  expect([...new Set(problems)]).toEqual(expected);
 });
 
 test('an exercise that its slides have already done is not proved', async () => {
