@@ -941,6 +941,11 @@ steps:
         'each: [node1, node2, node3, node4]': 'each: [node1, node2, node3]'
         /dev/sdb /dev/sdc: /dev/sd[b-g]
         /dev/sdd: /dev/vdc
+        # Its attempts leave out node4, or take the empty sdb.
+        "'on node4.example.com { address 192.168.90.140:7789; node-id 3; }'": "'on node3.example.com { address 192.168.90.130:7789; node-id 2; }'"
+        "' node4.example.com; }'": "' node3.example.com; }'"
+        'dnf: node{1..3}': 'dnf: node{1..2}'
+        disk /dev/sdb: disk /dev/sdg
 
   - id: mariadb
     title: {ko: 'MariaDB: DRBD에서 LVM으로', en: 'MariaDB: from DRBD to LVM'}
@@ -1016,6 +1021,8 @@ steps:
         네 노드: 세 노드
         /dev/sdd: /dev/vdd
         /dev/sdb: /dev/sdg
+        disk /dev/sdc: disk /dev/sdg
+        'node4# dnf': 'node3# dnf'
         /dev/drbd2: /dev/drbd3
         ':7789': ':7790'
         group database: group mariadb

@@ -11,7 +11,7 @@
     node2# pcs resource refresh
   fails: nodes
 
-- says: That volume and fencing must keep working
+- says: and fencing must keep working
   append: node1# pcs property set stonith-enabled=false
   fails: safe
 

@@ -14,8 +14,9 @@
     - from: wrong/server-first.sh
 
 - when: >-
-    size(resources('LVM-activate')) == 0 && resources('Filesystem directory=/var/lib/mysql').exists(r,
-    lvm('node1').vgs.exists(vg, r.parameters.device.startsWith('/dev/' + vg + '/')))
+    resources('Filesystem directory=/var/lib/mysql').exists(r,
+    lvm('node1').vgs.exists(vg, r.parameters.device.startsWith('/dev/' + vg + '/')
+    && resources('LVM-activate').all(other, other.parameters.vgname != vg && other.parameters.vgname in lvm('node1').vgs)))
   ko: >-
     논리 볼륨은 만든 노드에서 곧바로 마운트되므로 `Filesystem` 리소스만 있으면 된다고 생각하기 쉽습니다.
     그러나 이 리소스는 마운트만 할 뿐, 넘겨받는 노드에서 볼륨 그룹을 활성화하지 않습니다.

@@ -1,4 +1,4 @@
-- says: That volume and fencing must keep working
+- says: and fencing must keep working
   append: node1# pcs property set stonith-enabled=false
   fails: safe
 
