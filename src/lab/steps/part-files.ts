@@ -51,11 +51,20 @@ function merged<Entry extends { readonly id?: string }>(taken: readonly Entry[] 
   return [...kept, ...own.filter((entry) => !kept.includes(entry))];
 }
 
+/** The first hint that fits is given, so a taken one could never follow an own one without a condition. */
+function mergedHints(taken: LabFile['hints'] = [], own: LabFile['hints'] = []) {
+  const covered = own.flatMap(({ goal, when }) => (when === undefined ? goal : []));
+  const reachable = taken
+    .map((hint) => ({ ...hint, goal: [hint.goal].flat().filter((id) => !covered.includes(id)) }))
+    .filter(({ goal }) => goal.length > 0);
+
+  return [...own, ...reachable];
+}
+
 function exerciseFields(exercise: ExerciseFile, taken: Partial<LabFile>, machines: string[]) {
   const { lab, replace, without, unscored, rebuilds, ends, ...own } = exercise;
   const tolerated = [taken.tolerated ?? [], own.tolerated ?? []];
-  // The first hint that fits is given.
-  const hints = [...(own.hints ?? []), ...(taken.hints ?? [])];
+  const hints = mergedHints(taken.hints, own.hints);
 
   return {
     ...taken,

@@ -123,3 +123,16 @@ test('a mistake in a script is named by the file that its author has', async () 
 
   expect(problems[0]).toMatch(/^steps\/notes\/slides\.sh:2: /);
 });
+
+test("an exercise's hint without a condition replaces its lab's hints for that goal only", async () => {
+  const hint = (goal: string, nudge: string) =>
+    `{goal: ${goal}, nudge: ${nudge}, diagnosis: Look., command: {machine: node1, type: pcs status}}`;
+  const { 'lab.yaml': original } = await dayCatalogue().files('spare-address');
+  const lab = await dayCatalogue({
+    'spare-address/lab.yaml': `${original}hints: [${hint('[runs, tidy]', 'taken')}]\n`,
+    'day/lab.yaml': DAY_YAML.replace('without: [tidy]', `hints: [${hint('runs', 'own')}]`),
+  }).lab('day--address');
+  const nudgesOf = (id: string) => lab.hints.filter(({ goal }) => goal === id).map(({ nudge }) => nudge.en);
+
+  expect([nudgesOf('runs'), nudgesOf('tidy')]).toEqual([['own'], ['taken']]);
+});
