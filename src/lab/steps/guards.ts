@@ -3,9 +3,11 @@ import type { GoalFile, LabFile } from '../format/schema';
 import { BROUGHT_BACK, EARLIER_GOAL, EARLIER_HINT, REBUILDS_GOAL, REBUILDS_HINT } from './messages';
 import type { ExerciseFile } from './schema';
 
+/** It costs all points, or a student could earn some with an earlier service's disk or volume. */
 const earlierGoal = (ends: readonly string[] = []): GoalFile => ({
   id: 'earlier',
   guard: true,
+  penalty: 100,
   text: EARLIER_GOAL,
   settling: '!idle',
   checks: [{ stillWorks: { except: [...ends] } }],
