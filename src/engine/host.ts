@@ -28,6 +28,19 @@ const NEED_THE_LAB: readonly RequestName[] = [
   'class',
 ];
 
+const CHANGE_THE_WORLD: readonly RequestName[] = [
+  'lab.open',
+  'lab.add',
+  'step.goOn',
+  'step.catchUp',
+  'site.open',
+  'import',
+];
+
+/** A merge opens each of its labs in turn. One of these in between would have it put a world into the wrong place. */
+const changesWorld = (request: RequestName): boolean =>
+  request.startsWith('cluster.') || CHANGE_THE_WORLD.includes(request);
+
 /** These act on a copy that runs, except for an answer, whose effect shows in the lab panel. */
 const KEEP_THE_COPY: readonly RequestName[] = ['fault', 'visit', 'file.upload', 'lab.answer'];
 
@@ -47,6 +60,8 @@ export class EngineHost {
   readonly #send: (message: FromEngine) => void;
   /** The `start` request, while it is in progress. */
   #starting: Promise<unknown> | null = null;
+  /** Settles when the work of a file has been added, or that has failed. */
+  #merging: Promise<unknown> | null = null;
 
   constructor(engine: Engine, options: Pick<EngineOptions, 'factory' | 'store'>, send: (message: FromEngine) => void) {
     this.#engine = engine;
@@ -73,15 +88,24 @@ export class EngineHost {
     try {
       // The page is drawn before the world has been downloaded, and its panels ask at once.
       if (this.#starting && !ANSWERED_DURING_START.includes(request)) await this.#starting;
+      while (this.#merging && changesWorld(request)) await this.#merging;
       if (NEED_THE_LAB.includes(request)) await this.#engine.labLoaded();
       const answer = (this.#answers[request] as (params: unknown) => Promise<unknown>)(params);
       if (request === 'start') this.#starting = answer;
+      if (request === 'portfolio' && (params as readonly unknown[])[0] === 'merge') this.#noteMerge(answer);
       this.#send({ answerTo: id, answer: await answer });
     } catch (error) {
       this.#send({ answerTo: id, error: error instanceof Error ? error.message : String(error) });
     } finally {
       if (request === 'start') this.#starting = null;
     }
+  }
+
+  #noteMerge(merge: Promise<unknown>): void {
+    const merging = Promise.allSettled([this.#merging, merge]).then(() => {
+      if (this.#merging === merging) this.#merging = null;
+    });
+    this.#merging = merging;
   }
 }
 

@@ -17,6 +17,7 @@ import { closeExtra, isOpen, openExtra, openFaults, showLab, usePanelToFocus } f
 import { showTimeline } from './dock/time-shown';
 import { entryState } from './history-entry';
 import { navigate, pageOf, usePage } from './pages';
+import { workBeingOpened } from './portfolio/being-opened';
 import { showEntryReference, useReference } from './reference/state';
 
 /** Whether a link was followed while another tab had the machines. */
@@ -77,6 +78,15 @@ function followPresenting(isPresenting: boolean): void {
 
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
 async function followChangedAddress(address = new URLSearchParams(location.hash.slice(1))): Promise<void> {
+  const opening = workBeingOpened();
+  if (opening && pageOf(location.hash) === null) {
+    // The workspace would show the lab from before the file. The course page says that work is being added.
+    const { href } = location;
+    usePage.setState({ page: 'skills' });
+    await opening;
+    if (location.href !== href) return;
+  }
+
   usePage.setState({ page: pageOf(location.hash) });
   hasPostponedLink = useTab.getState() !== 'active';
   if (hasPostponedLink) return;

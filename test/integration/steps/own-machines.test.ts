@@ -61,6 +61,23 @@ test.each([
   expect((await grade(page, result)).score.passed).toBe(true);
 });
 
+test('a link that is followed while a work file is added leads to the restored step', async () => {
+  const first = await open();
+  await reachLastExercise(first);
+  await first.type(0, 'echo last > own');
+  const { bytes } = (await first.ask('portfolio', ['collect', { name: '' }, {}, false])) as { bytes: Uint8Array };
+
+  const page = await open();
+  const answered: string[] = [];
+  await Promise.all([
+    page.ask('portfolio', ['merge', bytes, 'file']).then(() => answered.push('merge')),
+    page.ask('lab.open', { lab: 'day', avoidsCheckpoint: true }).then(() => answered.push('link')),
+  ]);
+
+  expect(answered).toEqual(['merge', 'link']);
+  expect([page.engine.lab, page.file('node1', '/root/own')]).toEqual(['day--address', 'last\n']);
+});
+
 test('an exercise begins only after its slides, and not if it is done already', async () => {
   const page = await open();
   expect(await goOn(page, 'day--notes')).toMatchObject([{ kind: 'unfinished', goal: { en: 'The folder exists.' } }]);
@@ -109,6 +126,16 @@ test("taking an earlier service's address fails after a reload too, and the test
   expect(verdicts?.at(-1)?.reason.en).toBe(
     'web worked when you began, and no longer does. It has lost its address 192.168.90.200.',
   );
+});
+
+test('an exercise earns no points while an earlier service is down, and earns them once it is back', async () => {
+  const page = await open();
+  await reachLastExercise(page);
+  await page.type(0, `${NEW_ADDRESS}; pcs resource disable website --wait`);
+  expect((await grade(page, await resultOf(page))).score).toEqual({ points: 0, of: 1, passed: false });
+
+  await page.type(0, 'pcs resource enable website --wait');
+  expect((await grade(page, await resultOf(page))).score).toEqual({ points: 1, of: 1, passed: true });
 });
 
 test('a service that the student had removed before the exercise is not asked for', async () => {

@@ -9,6 +9,7 @@ import { prepareWorld } from '../../shared/state/entry';
 import { hasJoinedClass } from '../classroom/classroom';
 import { useName } from '../classroom/name';
 import { navigate } from '../pages';
+import { whileOpeningWork } from './being-opened';
 import { askPortfolio, mergeWork } from './work';
 
 export type Opening =
@@ -25,10 +26,11 @@ export type Opening =
 /** How far opening a file of all work has come. */
 export const useOpening = create<{ opening: Opening | null }>()(() => ({ opening: null }));
 
-async function advance(next: () => Promise<Opening>): Promise<void> {
-  useOpening.setState({ opening: { step: 'busy' } });
-  useOpening.setState({ opening: (await next().catch(showError)) ?? null });
-}
+const advance = (next: () => Promise<Opening>): Promise<void> =>
+  whileOpeningWork(async () => {
+    useOpening.setState({ opening: { step: 'busy' } });
+    useOpening.setState({ opening: (await next().catch(showError)) ?? null });
+  });
 
 async function merged(bytes: Uint8Array): Promise<Opening> {
   const labs = await mergeWork(bytes, 'file');
