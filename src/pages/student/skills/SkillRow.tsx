@@ -1,6 +1,6 @@
 import { useMessages, useTranslate } from '../../messages';
 import { LabTitle } from '../lab/LabTitle';
-import { type Evidence, hasDrills, hasTasks, heightOf, LEVELS, type Standing } from './levels';
+import { type Evidence, hasDrills, hasTasks, heightOf, LEVELS, levelName, type Standing } from './levels';
 import { skillMessages } from './messages';
 
 /** A skill with its level. It opens to what the learner has done for it, and what is left. */
@@ -9,7 +9,7 @@ export function SkillRow({ standing, startsOpen }: { standing: Standing; startsO
   const t = useMessages(skillMessages);
   const translate = useTranslate();
   const [first] = skill.chapters;
-  const half = lacks.repair ? 'built' : 'repaired';
+  const name = levelName(standing);
   const reachable = LEVELS.filter((each) => each !== 'diagnosed' || hasDrills(skill));
 
   return (
@@ -21,7 +21,7 @@ export function SkillRow({ standing, startsOpen }: { standing: Standing; startsO
             <span key={each} data-reached={heightOf(each) <= heightOf(level)} />
           ))}
         </span>
-        {level && <span className="skill-level">{t.levels[level === 'half' ? half : level]}</span>}
+        {name && <span className="skill-level">{t.levels[name]}</span>}
       </summary>
       <ul>
         {!level && first && (

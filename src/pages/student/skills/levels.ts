@@ -132,6 +132,14 @@ function standingOf(skill: Skill, record: LearnerRecord): Standing {
   return { skill, evidence, lacks, level: isHalfway ? 'half' : highest };
 }
 
+/** A lab doesn't record whether its hints were opened, so only a task or a drill can show that there was help. */
+export function levelName({ level, evidence, lacks }: Standing) {
+  if (level === 'half') return lacks.repair ? 'built' : 'repaired';
+
+  const hadHelp = evidence.some((each) => each.level === 'guided' && each.kind !== 'lab');
+  return level === 'guided' && !hadHelp ? 'inLab' : level;
+}
+
 export const skillMap = (record: LearnerRecord): Standing[] => SKILLS.map((skill) => standingOf(skill, record));
 
 /** 0 for a skill that hasn't been started. */

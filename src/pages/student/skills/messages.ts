@@ -9,6 +9,7 @@ const en = {
   note: 'Each level comes from something that you have done. It doesn’t predict your result in a real exam.',
   levels: {
     seen: 'Started',
+    inLab: 'Done in a lab',
     guided: 'Done with help',
     built: 'Built alone',
     repaired: 'Repaired alone',
@@ -48,6 +49,7 @@ const ko: typeof en = {
   note: '수준은 직접 해 본 것으로 정해집니다. 실제 시험의 결과를 예측하지는 않습니다.',
   levels: {
     seen: '시작함',
+    inLab: '실습에서 완료',
     guided: '도움받아 완료',
     built: '혼자 구축함',
     repaired: '혼자 복구함',

@@ -10,7 +10,7 @@ import { builtInKinds } from '../../../drills/tasks/library';
 import { parseProgress } from '../course/progress';
 import { type Attempt, mergeAttempts } from '../drills/attempts';
 import type { TaskAttempt } from '../tasks/attempts';
-import { hasDrills, hasTasks, skillMap } from './levels';
+import { hasDrills, hasTasks, levelName, skillMap } from './levels';
 import type { LearnerRecord } from './record';
 
 const DONE = { met: 3, of: 3, done: true, examPassed: true };
@@ -101,6 +101,14 @@ test('a hint on one computer counts when the drill is solved on another', () => 
 });
 
 const completed = (...ids: string[]) => Object.fromEntries(ids.map((id) => [id, DONE]));
+
+test('a skill is said to be done with help only if help is on record', () => {
+  const nameOf = (record: Parameters<typeof recordOf>[0]) =>
+    skillMap(recordOf(record)).flatMap((standing) => levelName(standing) ?? []);
+
+  expect(nameOf({ marks: completed('whole-course--machines') })).toEqual(['inLab']);
+  expect(nameOf({ attempts: [drill('lvm', 'solved', true)] })).toEqual(['guided']);
+});
 
 test('building the machines counts for the hypervisor', () => {
   expect(levelsOf(recordOf({ marks: completed('building') }))).toEqual({ hypervisor: 'guided' });
