@@ -20,6 +20,7 @@ import { Closing, Status } from './Closing';
 import { DrillAnswerPane } from './drill/DrillAnswerPane';
 import { resultMessages } from './messages';
 import { mainActionOf, occasionOf, outcomeOf } from './outcome';
+import { PartNotes } from './PartNotes';
 import { RequirementList } from './RequirementList';
 import { ResultFooter } from './ResultFooter';
 import { finalRequirements, openRequirements } from './requirements';
@@ -130,6 +131,7 @@ export default function Result({ lab }: { lab: LabView }) {
       <section className="lab-scroll" tabIndex={0} aria-label={t.details}>
         <Suspense>{lab.isOver && isExamCopy(policy) && <ExamNote lab={lab} />}</Suspense>
         <Suspense>{lab.isOver && delivery === 'server' && <SittingIntro />}</Suspense>
+        {part && !isRunning && <PartNotes lab={tested} outcome={shown} />}
         <TestTiles tiles={tiles} offersReplays={!isRunning} />
         {!isRunning && <Status lab={lab} outcome={outcome} />}
         <VerdictNotes lab={tested} outcome={shown} />

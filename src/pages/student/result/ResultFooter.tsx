@@ -6,7 +6,7 @@ import { TestButton } from '../lab/LabActions';
 import { showText } from '../lab/result-view';
 import { NextStep } from '../next/NextStep';
 import { GoOnSlot } from '../stepped/slots';
-import { usePart } from '../stepped/use-part';
+import { useIsPassedPart, usePart } from '../stepped/use-part';
 import { resultMessages } from './messages';
 import type { MainAction } from './outcome';
 
@@ -25,6 +25,22 @@ const FailedTaskActions = lazy(() => import('./FailedTaskActions'));
 export function ResultFooter({ action, isClosed, isRefused, task }: Props) {
   const t = useMessages(resultMessages);
   const part = usePart();
+  const hasPassed = useIsPassedPart();
+
+  if (hasPassed && action !== 'next')
+    return (
+      <footer className="lab-footer">
+        <div className="lab-actions">
+          <GoOnSlot />
+          {action === 'back' && (
+            <button type="button" className={BUTTONS.quiet} onClick={showText}>
+              {t.back}
+            </button>
+          )}
+          {(action === 'test' || isRefused) && <TestButton look="quiet" />}
+        </div>
+      </footer>
+    );
 
   return (
     <footer className="lab-footer">

@@ -11,6 +11,7 @@ import { askToGoOn, catchUp } from './actions';
 import { steppedMessages } from './messages';
 import { closeQuestion, useRefusal } from './state';
 import styles from './stepped.module.css';
+import { useIsPassedPart } from './use-part';
 import { useParts } from './use-parts';
 
 interface Props {
@@ -22,7 +23,7 @@ interface Props {
 
 /** Says what a jump to a checkpoint costs and keeps, before it is made. */
 export function CatchUpDialog({ from, to: named, offersStep }: Props) {
-  const { catchUp: t, kinds, partName } = useMessages(steppedMessages);
+  const { catchUp: t, goOn, kinds, partName } = useMessages(steppedMessages);
   const { cancel } = useMessages().app;
   const translate = useTranslate();
   const [to, setTo] = useState(named);
@@ -31,14 +32,19 @@ export function CatchUpDialog({ from, to: named, offersStep }: Props) {
   const hasOwnMachines = useSession(({ view }) => view.hasWork);
   const replacesWork = useSession(({ view }) => to.id !== from.id && isBegun(to, view.marks));
   const wasRefused = useRefusal(({ refusal }) => refusal?.to.id === to.id);
+  const hasPassed = useIsPassedPart();
+
+  const mayGoOn = hasOwnMachines && canFollow(from, to) && !wasRefused;
+  const isUpToDate = mayGoOn && hasPassed && to.position === from.position + 1;
+  const title = (isUpToDate ? goOn : t).title(partName[to.kind](translate(to.title)));
 
   const name = unusedName(
-    inBoth((language) => steppedMessages[language].catchUp.copyName(from.title[language])),
+    inBoth((language) => steppedMessages[language].catchUp.copyName(to.title[language])),
     clusters.map((cluster) => cluster.name),
   );
 
   return (
-    <Dialog title={t.title(partName[to.kind](translate(to.title)))} close={closeQuestion} className={styles.dialog}>
+    <Dialog title={title} close={closeQuestion} className={styles.dialog}>
       {choices.length > 1 && (
         <fieldset className={styles.choices}>
           <legend>{t.where}</legend>
@@ -50,6 +56,7 @@ export function CatchUpDialog({ from, to: named, offersStep }: Props) {
           ))}
         </fieldset>
       )}
+      {isUpToDate && <p>{t.upToDate}</p>}
       <p>{t.checkpoint}</p>
       <p>{hasOwnMachines ? t.kept(translate(name)) : t.unchanged}</p>
       {replacesWork && <p>{t.replaces}</p>}
@@ -57,12 +64,16 @@ export function CatchUpDialog({ from, to: named, offersStep }: Props) {
         <button type="button" className="button" data-autofocus onClick={closeQuestion}>
           {cancel}
         </button>
-        {hasOwnMachines && canFollow(from, to) && !wasRefused && (
-          <button type="button" className="button" onClick={() => void askToGoOn(to)}>
+        {mayGoOn && (
+          <button type="button" className={isUpToDate ? 'button primary' : 'button'} onClick={() => void askToGoOn(to)}>
             {t.keepMachines}
           </button>
         )}
-        <button type="button" className="button primary" onClick={() => mayLeaveMachines() && void catchUp(to, name)}>
+        <button
+          type="button"
+          className={isUpToDate ? 'button' : 'button primary'}
+          onClick={() => mayLeaveMachines() && void catchUp(to, name)}
+        >
           {t.confirm}
         </button>
       </div>

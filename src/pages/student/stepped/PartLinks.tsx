@@ -1,19 +1,18 @@
-import { entryOf } from '../../../kernel/records';
 import type { Part } from '../../../lab/steps/outline';
 import { useMessages } from '../../messages';
-import { useSession } from '../../shared/state/session';
 import { askToGoOn } from './actions';
 import { steppedMessages } from './messages';
 import { Refusal } from './Refusal';
 import { ask, useRefusal } from './state';
 import styles from './stepped.module.css';
+import { useIsPassedPart } from './use-part';
 import { useParts } from './use-parts';
 
 /** Above a part's main button: the other ways to leave it. */
 export default function PartLinks({ part }: { part: Part }) {
   const t = useMessages(steppedMessages);
   const next = useParts(part)[part.position + 1];
-  const isPassed = useSession(({ view }) => entryOf(view.marks, part.id)?.done === true);
+  const isPassed = useIsPassedPart();
   const isRefused = useRefusal(({ refusal }) => refusal !== undefined);
   if (isRefused) return <Refusal />;
 

@@ -87,7 +87,7 @@ test('an earlier part says so, and asks before it replaces later work', async ()
 
 test('the list tells how steps were passed, and a later one is opened only by catching up', async () => {
   const marks = { [EXERCISE]: begun(2), 'whole-course--cluster': begun(1, true), acl: begun(0, true) };
-  const taken = asTranslated('My machines at Shared disks over iSCSI');
+  const taken = asTranslated('My machines before catching up at Access control lists');
   show(EXERCISE, marks, { hasWork: true, clusters: [{ id: 'cluster:1', name: taken }] });
   await press(/^Steps of the course/);
 
@@ -96,10 +96,25 @@ test('the list tells how steps were passed, and a later one is opened only by ca
   expect(later).toHaveTextContent('Passed as a separate lab');
 
   await userEvent.click(later);
-  expect(screen.getByRole('dialog')).toHaveTextContent(/earn nothing.*“My machines at Shared disks over iSCSI \(2\)”/);
+  expect(screen.getByRole('dialog')).toHaveTextContent(
+    /earn nothing.*“My machines before catching up at Access control lists \(2\)”/,
+  );
   expect(requests()).toEqual([]);
 
   await userEvent.click(screen.getByRole('radio', { name: 'Exercise' }));
   await press('Catch up');
   expect(ask).toHaveBeenLastCalledWith('step.catchUp', expect.objectContaining({ lab: 'whole-course--acl' }));
+});
+
+test.each([
+  [true, 'Go on with my machines'],
+  [false, 'Catch up'],
+])('with the exercise passed: %s, the main way to the very next step is “%s”', async (isPassed, main) => {
+  show(EXERCISE, { [EXERCISE]: begun(1, isPassed) }, { hasWork: true });
+  await press(/^Steps of the course/);
+  const steps = await screen.findAllByRole('menuitem');
+  const open = steps.indexOf(screen.getByRole('menuitem', { name: /Shared disks over iSCSI/ }));
+  await userEvent.click(steps[open + 1] ?? expect.unreachable());
+
+  expect(screen.getByRole('dialog').querySelector('.primary')).toHaveTextContent(main);
 });
