@@ -804,7 +804,30 @@ steps:
         sde를 써도 되고 281쪽처럼 sdf를 추가해도 됩니다.: sdf를 쓰십시오.
         # Here and below, no hint may lift a ban that keeps the web site off node2.
         "starts-with(@id, 'cli-ban-')": "starts-with(@id, 'cli-ban-') and @node!='node2.example.com'"
+        "\n\n# The volume": |-
+
+          # Precaution: an earlier volume may change nodes when all machines restart.
+          node1# for volume in $(pcs resource status | awk '/LVM-activate/ {print $2}'); do pcs constraint order start gfs2_locking-clone then $volume kind=Optional; done
+
+          # The volume
       without: [existing]
+      hints:
+        - &lock-order
+          goal: [power, weaknesses]
+          when: >-
+            cib('node1', "//clone//primitive[@type='lvmlockd']")
+            && resources('LVM-activate vg_access_mode=system_id').exists(r, !cib('node1', "//rsc_order[@then='" + r.id + "']"))
+          nudge:
+            ko: 볼륨이 lvmlockd를 기다리는지 pcs constraint order로 확인합니다.
+            en: Check with pcs constraint order whether the volumes wait for lvmlockd.
+          diagnosis:
+            ko: lvmlockd를 쓰는 노드는 이 데몬이 실행 중일 때만 볼륨 그룹의 시스템 ID를 바꿀 수 있습니다. 활성화가 잠금 관리자를 기다리게 합니다.
+            en: A node that uses lvmlockd can change a volume group's system ID only while that runs. Let the activation wait for the lock managers.
+          command:
+            machine: node1
+            type: >-
+              pcs constraint order start fact(resource('heartbeat:lvmlockd').parents[0]) then
+              fact(resources('LVM-activate vg_access_mode=system_id').filter(r, !cib('node1', "//rsc_order[@then='" + r.id + "']"))[0].id) kind=Optional
 
   - id: tomcat
     title: {ko: Tomcat 서비스, en: Tomcat service}
@@ -1030,6 +1053,9 @@ steps:
         add database: add mariadb
         remove database: remove mariadb
         'node1# lvcreate': "node2-3# lvmdevices --adddev /dev/sdg\nnode1# lvcreate"
+        'node1# pcs resource create db_fs': |-
+          node1# pcs constraint order start gfs2_locking-clone then db_lvm kind=Optional
+          node1# pcs resource create db_fs
       goals:
         # The lab's own would take PostgreSQL's mirror for it.
         - id: mirror
@@ -1133,6 +1159,7 @@ steps:
             ko: 새 볼륨 그룹의 활성화, /var/lib/mysql 마운트, MariaDB의 순서로 시작해야 합니다.
             en: The order must be the new volume group's activation, the mount on /var/lib/mysql, and then MariaDB.
           command: {machine: node1, type: pcs resource group list}
+        - *lock-order
 
   - id: two-node
     title: {ko: 2노드 클러스터, en: A cluster of two}
