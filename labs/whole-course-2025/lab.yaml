@@ -484,7 +484,7 @@ steps:
           diagnosis:
             ko: 4절처럼 클러스터를 삭제합니다. 설정이 남은 노드에서는 pcs cluster destroy --force를 직접 실행하고, 꺼진 머신은 먼저 켭니다.
             en: Destroy the cluster, as in section 4. On a node that still has its configuration, run pcs cluster destroy --force. Switch it on first if it is off.
-          command: {machine: node1, type: 'for n in node{1..4}; do echo $n; ssh $n ls /etc/corosync; done'}
+          command: {machine: node1, type: pcs cluster config || echo No cluster is set up on node1.}
     exercise:
       lab: dr-2025
       rebuilds: [cluster]
@@ -590,7 +590,7 @@ steps:
           diagnosis:
             ko: 5절처럼 펜싱을 끄고 리소스와 위치 제약 조건을 만듭니다. 리소스가 시작된 뒤에 삭제합니다.
             en: Disable fencing, and create a resource and its location constraint, as in section 5. Let it start before you delete it.
-          command: {machine: node1, type: crm_simulate -sL}
+          command: {machine: node1, type: crm_simulate -sL || echo No cluster runs on node1.}
 
   - id: lvm
     title: {ko: 클러스터의 LVM2, en: LVM2 in a cluster}
@@ -635,7 +635,7 @@ steps:
           diagnosis:
             ko: 2절처럼 세 멤버 모두에서 system_id_source를 uname으로 설정합니다.
             en: Set system_id_source to uname on all three members, as in section 2.
-          command: {machine: node1, type: 'for n in node{1..3}; do ssh $n lvm systemid; done'}
+          command: {machine: node1, type: lvm systemid; grep system_id_source /etc/lvm/lvm.conf}
         - goal: volume
           nudge:
             ko: 이후의 단계는 이 그룹과 볼륨 그룹을 이름으로 가리킵니다.
@@ -866,7 +866,7 @@ steps:
           diagnosis:
             ko: 1절처럼 세 멤버 모두에서 /root/ROOT.war를 만들고, 8080번 포트를 영구 허용한 뒤 방화벽을 다시 읽습니다.
             en: On all three members, pack /root/ROOT.war, allow port 8080 permanently and reload the firewall, as in section 1.
-          command: {machine: node1, type: 'for n in node{1..3}; do ssh $n ''ls /root/ROOT.war; firewall-cmd --list-ports''; done'}
+          command: {machine: node1, type: ls /root; firewall-cmd --list-all}
         - *base-hint
         - goal: built
           nudge:

@@ -8,6 +8,8 @@ const VOLATILE_FIELDS = new Set([
   'logins',
   'processes',
   'pid',
+  // A copy starts daemons such as watchdog anew, with the next free number.
+  'mainPid',
   'nextPid',
   'nextJob',
   'jobResults',
