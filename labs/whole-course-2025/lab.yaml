@@ -1105,7 +1105,8 @@ steps:
           nudge: *mirror-look
           diagnosis: {ko: 노드끼리 연결되고 동기화가 끝나야 합니다., en: 'The nodes must connect, and finish synchronizing.'}
           command: {machine: node1, type: timeout 300 drbdadm wait-sync resource2}
-        - goal: service
+        # The package also makes the user who must own the volume.
+        - goal: [service, volume]
           each: *members
           when: "!('mariadb-server' in machines.$node.packages)"
           nudge: {ko: $node에서 rpm -q mariadb-server를 실행합니다., en: Run rpm -q mariadb-server on $node.}
