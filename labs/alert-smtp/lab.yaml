@@ -77,10 +77,37 @@ hints:
     command: {machine: host, type: virsh start $node}
   - goal: agent
     each: *nodes
+    # files() leaves links out.
+    when: file('$node', '/var/lib/pacemaker/alert_smtp.sh').contains('mail') && !files('$node', '/var/lib/pacemaker').contains('mail')
+    nudge: &script-look {ko: $node에서 ls -l /var/lib/pacemaker를 확인합니다., en: Check ls -l /var/lib/pacemaker on $node.}
+    diagnosis:
+      ko: $node의 스크립트는 링크일 뿐이므로, 지우고 실행 가능한 사본을 설치합니다.
+      en: The script on $node is only a link, so replace it with an executable copy.
+    command:
+      machine: $node
+      type: |-
+        rm -f /var/lib/pacemaker/alert_smtp.sh
+        install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh
+  - goal: agent
+    each: *nodes
+    when: >-
+      file('$node', '/var/lib/pacemaker/alert_smtp.sh').contains('mail')
+      && !('alert_smtp.sh' in machines.$node.alerts.agents && machines.$node.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient')
+    nudge: *script-look
+    diagnosis:
+      ko: $node에 스크립트는 있지만, 실행 권한이 있고 소유자가 hacluster:haclient여야 합니다.
+      en: $node has the script, but it must be executable, and owned by hacluster:haclient.
+    command:
+      machine: $node
+      type: |-
+        chmod 755 /var/lib/pacemaker/alert_smtp.sh
+        chown hacluster:haclient /var/lib/pacemaker/alert_smtp.sh
+  - goal: agent
+    each: *nodes
     when: >-
       !('alert_smtp.sh' in machines.$node.alerts.agents && machines.$node.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient'
       && file('$node', '/var/lib/pacemaker/alert_smtp.sh').contains('mail'))
-    nudge: {ko: $node에서 ls -l /var/lib/pacemaker를 확인합니다., en: Check ls -l /var/lib/pacemaker on $node.}
+    nudge: *script-look
     diagnosis:
       ko: 클러스터는 파일을 배포하지 않으므로, 노드마다 hacluster가 실행할 스크립트가 필요합니다.
       en: The cluster copies no files, so each node needs its own script for hacluster to run.
@@ -95,6 +122,14 @@ hints:
     nudge: {ko: pcs alert 출력을 확인합니다., en: Check pcs alert.}
     diagnosis: {ko: alert_smtp의 path가 설치한 스크립트의 경로와 다릅니다., en: The path of alert_smtp isn't that of the installed script.}
     command: {machine: node4, type: pcs alert update alert_smtp path=/var/lib/pacemaker/alert_smtp.sh}
+  - goal: alert
+    when: >-
+      cib('node4', "//alert[contains(@path, 'alert_smtp')]") && !('/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths)
+    nudge: {ko: pcs alert 출력을 확인합니다., en: Check pcs alert.}
+    diagnosis: {ko: 알림의 path가 설치한 스크립트의 경로와 다릅니다., en: The alert's path isn't that of the installed script.}
+    command:
+      machine: node4
+      type: pcs alert update fact(cibValue('node4', "//alert[contains(@path, 'alert_smtp')]", 'id')) path=/var/lib/pacemaker/alert_smtp.sh
   - goal: alert
     when: "!cib('node4', \"//alert[@id='alert_smtp']\") && !('/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths)"
     nudge: &alerts {ko: pcs alert를 확인합니다., en: Check pcs alert.}

@@ -229,8 +229,21 @@ hints:
     command: {machine: node1, type: pcs resource create web_lvm ocf:heartbeat:LVM-activate vgname=vg_web vg_access_mode=system_id --group web_group}
   - goal: service
     when: >-
-      !apart('web_group', 'ha_httpd')
+      cib('node1', "//rsc_colocation[@rsc='web_group' and @with-rsc='ha_httpd' or @rsc='ha_httpd' and @with-rsc='web_group'][@score!='-INFINITY']")
+      && !apart('web_group', 'ha_httpd')
     nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
+    diagnosis:
+      ko: 두 그룹의 코로케이션 점수가 -INFINITY가 아니므로, 삭제한 뒤 다시 추가합니다.
+      en: The groups have a colocation whose score isn't -INFINITY, so delete it before you add the right one.
+    command:
+      machine: node1
+      type: |-
+        pcs constraint colocation delete web_group ha_httpd
+        pcs constraint colocation add web_group with ha_httpd score=-INFINITY
+  - goal: service
+    when: >-
+      !apart('web_group', 'ha_httpd')
+    nudge: *constraints
     diagnosis:
       ko: 두 그룹을 항상 다른 노드에 두려면 점수가 -INFINITY인 코로케이션이 필요합니다.
       en: Only a colocation with -INFINITY keeps the two groups on different nodes wherever they move.

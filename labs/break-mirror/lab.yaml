@@ -84,11 +84,12 @@ hints:
       && !('fence-peer' in machines.$node.drbd.options.r0)
     nudge: {ko: $node에서 drbdadm dump 출력을 확인합니다., en: Check drbdadm dump on $node.}
     diagnosis:
-      ko: 정책과 핸들러가 뒤처진 사본의 승격을 막으며, 이 명령은 global_common.conf를 새로 씁니다.
-      en: A policy and its handlers bar a stale copy from promotion; this rewrites global_common.conf.
+      ko: 정책과 핸들러가 뒤처진 사본의 승격을 막으며, 이 명령은 global_common.conf를 /root에 복사해 두고 새로 씁니다.
+      en: A policy and its handlers bar a stale copy from promotion; this copies global_common.conf to /root and rewrites it.
     command:
       machine: $node
       type: |-
+        cp /etc/drbd.d/global_common.conf /root/global_common.conf.$(date +%s)
         cat > /etc/drbd.d/global_common.conf <<EOF
         common {
           net { fencing resource-only; }
@@ -106,11 +107,12 @@ hints:
       && !('fencing' in machines.$node.drbd.options.r0)
     nudge: {ko: $node에서 drbdadm dump 출력을 확인합니다., en: Check drbdadm dump on $node.}
     diagnosis:
-      ko: 핸들러는 fencing 정책이 있어야 호출되며, 이 명령은 global_common.conf를 새로 씁니다.
-      en: DRBD calls its handlers only under a fencing policy; this rewrites global_common.conf.
+      ko: 핸들러는 fencing 정책이 있어야 호출되며, 이 명령은 global_common.conf를 /root에 복사해 두고 새로 씁니다.
+      en: DRBD calls its handlers only under a fencing policy; this copies global_common.conf to /root and rewrites it.
     command:
       machine: $node
       type: |-
+        cp /etc/drbd.d/global_common.conf /root/global_common.conf.$(date +%s)
         cat > /etc/drbd.d/global_common.conf <<EOF
         common {
           net { fencing resource-only; }

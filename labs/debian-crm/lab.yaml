@@ -124,6 +124,16 @@ hints:
     diagnosis: {ko: crm에서 펜스 장치는 stonith 클래스의 primitive입니다., en: 'In crm, a fence device is a primitive of the class stonith.'}
     command: {machine: node1, type: 'crm configure primitive kill-node2 stonith:fence_virsh params ip=192.168.122.1 username=root password=centos pcmk_host_list=node2 op monitor interval=60s'}
   - goal: fencing
+    when: size(resources('stonith fences~node1')) == 0 && size(resources('stonith pcmk_host_list=node2')) > 1
+    nudge: {ko: crm configure show에서 두 장치의 pcmk_host_list를 비교합니다., en: Compare pcmk_host_list of the devices in crm configure show.}
+    diagnosis: {ko: 두 장치가 모두 node2를 펜싱합니다. 하나는 node1을 펜싱해야 합니다., en: Both devices fence node2. One of them must fence node1.}
+    command:
+      machine: node1
+      type: >-
+        crm resource param
+        fact((resources('stonith').filter(d, has(d.parameters.pcmk_delay_base)) + resources('stonith pcmk_host_list=node2'))[0].id)
+        set pcmk_host_list node1
+  - goal: fencing
     when: size(resources('stonith fences~node1')) == 0 && size(resources('kill-node1')) == 0
     nudge: {ko: node1의 전원을 차단할 장치가 있습니까?, en: Which device could cut the power of node1?}
     diagnosis: {ko: node1에도 장치가 필요합니다. 이 장치가 기다려야 node1이 이깁니다., en: 'node1 needs a device too. That one must wait, so that node1 wins.'}

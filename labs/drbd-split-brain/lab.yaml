@@ -227,12 +227,13 @@ hints:
       ko: man drbd.conf에서 fencing 정책과 핸들러를 읽어 봅니다.
       en: Read about the fencing policy and its handlers in man drbd.conf.
     diagnosis:
-      ko: $node에 정책과 두 핸들러가 모두 필요하며, 이 명령은 global_common.conf를 새로 씁니다.
-      en: $node needs the policy and both handlers; this rewrites global_common.conf.
+      ko: $node에 정책과 두 핸들러가 모두 필요하며, 이 명령은 global_common.conf를 /root에 복사해 두고 새로 씁니다.
+      en: $node needs the policy and both handlers; this copies global_common.conf to /root and rewrites it.
     command:
       machine: $node
       type: |-
         sed -i -E 's/(fencing|fence-peer|unfence-peer) +[^;]*;//g' /etc/drbd.d/r0.res
+        cp /etc/drbd.d/global_common.conf /root/global_common.conf.$(date +%s)
         cat > /etc/drbd.d/global_common.conf <<EOF
         common {
           net { fencing resource-only; }

@@ -131,6 +131,11 @@ hints:
     nudge: {ko: 클러스터에 아직 리소스가 없습니다., en: The cluster has nothing to manage yet.}
     diagnosis: {ko: 클러스터가 관리하는 대상을 리소스라고 합니다. 가상 IP에는 IPaddr2 에이전트를 사용합니다., en: What a cluster manages is called a resource. The IPaddr2 agent manages a virtual IP.}
     command: {machine: node1, type: pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200}
+  - goal: address
+    when: machines.node1.cluster.quorate && size(resources('IPaddr2')) > 0 && size(resources('ocf ip=192.168.90.200')) == 0
+    nudge: {ko: pcs resource config에서 ip 값을 확인합니다., en: Check the value of ip in pcs resource config.}
+    diagnosis: {ko: 리소스의 주소가 192.168.90.200이 아닙니다., en: The resource's address is not 192.168.90.200.}
+    command: {machine: node1, type: pcs resource update resource(IPaddr2) ip=192.168.90.200}
   - {goal: address, nudge: *start-look, diagnosis: *start-why, command: *start}
   - {goal: survived, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
   - goal: survived

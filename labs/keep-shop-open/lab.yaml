@@ -782,11 +782,12 @@ hints:
     when: machines.$node.drbd.options.exists(r, ['fencing', 'fence-peer', 'quorum'].all(name, !(name in machines.$node.drbd.options[r])))
     nudge: &stale-idea {ko: 복제가 끊기면 한쪽 사본이 뒤처집니다. 클러스터는 그것을 압니까?, en: 'Once replication is cut, one copy falls behind. Does the cluster know?'}
     diagnosis:
-      ko: $node에는 뒤처진 사본의 승격을 막는 정책이 없으며, 이 명령은 global_common.conf를 새로 씁니다.
-      en: $node has no policy that bars that copy from promotion; this rewrites global_common.conf.
+      ko: $node에는 뒤처진 사본의 승격을 막는 정책이 없으며, 이 명령은 global_common.conf를 /root에 복사해 두고 새로 씁니다.
+      en: $node has no policy that bars that copy from promotion; this copies global_common.conf to /root and rewrites it.
     command:
       machine: $node
       type: |-
+        cp /etc/drbd.d/global_common.conf /root/global_common.conf.$(date +%s)
         cat > /etc/drbd.d/global_common.conf <<EOF
         common {
           net { fencing resource-and-stonith; }

@@ -79,6 +79,12 @@ goals:
 hints:
   - goal: proxy
     each: [node1, node2]
+    when: machines.$node.units.haproxy.active && !machines.$node.units.haproxy.enabled
+    nudge: {ko: $node에서 systemctl is-enabled haproxy를 확인합니다., en: Check systemctl is-enabled haproxy on $node.}
+    diagnosis: {ko: $node에서 HAProxy가 실행 중이지만 부팅할 때는 시작되지 않습니다., en: "HAProxy runs on $node, but doesn't start at boot."}
+    command: {machine: $node, type: systemctl enable haproxy}
+  - goal: proxy
+    each: [node1, node2]
     when: '!machines.$node.units.haproxy.active || !machines.$node.units.haproxy.enabled'
     nudge: {ko: $node에서 systemctl status haproxy를 확인합니다., en: Read systemctl status haproxy on $node.}
     diagnosis:

@@ -222,19 +222,19 @@ hints:
     when: size(machines.$node.target.names) > 0 && machines.node1.initiator.name != '' && !(machines.node1.initiator.name in machines.$node.target.acls)
     nudge: *target
     diagnosis: {ko: 타깃에 node1의 이니시에이터 이름에 대한 ACL이 없습니다., en: The target has no ACL for node1's initiator name.}
-    command: {machine: $node, type: 'targetcli iscsi/fact(machines.$node.target.names[0])/tpg1/acls create fact(machines.node1.initiator.name)'}
+    command: {machine: $node, type: 'targetcli iscsi/fact(machines.$node.target.names[0])/tpg1/acls create fact(machines.node1.initiator.name); targetcli saveconfig'}
   - goal: [disks, restart, review, weaknesses]
     each: [node1, node2, node3, node4]
     when: size(machines.$node.target.names) > 0 && machines.node3.initiator.name != '' && !(machines.node3.initiator.name in machines.$node.target.acls)
     nudge: *target
     diagnosis: {ko: 타깃에 node3의 이니시에이터 이름에 대한 ACL이 없습니다., en: The target has no ACL for node3's initiator name.}
-    command: {machine: $node, type: 'targetcli iscsi/fact(machines.$node.target.names[0])/tpg1/acls create fact(machines.node3.initiator.name)'}
+    command: {machine: $node, type: 'targetcli iscsi/fact(machines.$node.target.names[0])/tpg1/acls create fact(machines.node3.initiator.name); targetcli saveconfig'}
   - goal: [disks, restart, review, weaknesses]
     each: [node1, node2, node3, node4]
     when: size(machines.$node.target.names) > 0 && machines.node4.initiator.name != '' && !(machines.node4.initiator.name in machines.$node.target.acls)
     nudge: *target
     diagnosis: {ko: 타깃에 node4의 이니시에이터 이름에 대한 ACL이 없습니다., en: The target has no ACL for node4's initiator name.}
-    command: {machine: $node, type: 'targetcli iscsi/fact(machines.$node.target.names[0])/tpg1/acls create fact(machines.node4.initiator.name)'}
+    command: {machine: $node, type: 'targetcli iscsi/fact(machines.$node.target.names[0])/tpg1/acls create fact(machines.node4.initiator.name); targetcli saveconfig'}
   - goal: [disks, restart, review, weaknesses]
     each: [node1, node2, node3, node4]
     when: size(machines.$node.target.names) > 0 && !allows('$node', '192.168.90.130', 3260)

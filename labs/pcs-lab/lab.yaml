@@ -149,6 +149,26 @@ hints:
     diagnosis: {ko: 이니시에이터는 iscsi-initiator-utils 패키지에 들어 있습니다., en: The initiator is in the iscsi-initiator-utils package.}
     command: {machine: $node, type: dnf -y install iscsi-initiator-utils}
   - goal: acls
+    when: >-
+      size(machines.node2.target.names) > 0 && ['node1', 'node3', 'node4'].all(n, machines[n].running
+      && machines[n].initiator.automatic && machines[n].initiator.name == machines.node1.initiator.name)
+    nudge:
+      ko: 노드들의 /etc/iscsi/initiatorname.iscsi를 비교합니다.
+      en: Compare /etc/iscsi/initiatorname.iscsi on the nodes.
+    diagnosis:
+      ko: 모든 노드의 이름이 같으므로, 로그아웃하고 노드마다 이름과 ACL을 만든 뒤 다시 로그인합니다.
+      en: All nodes have one name, so log out, give each a name and an ACL, and log in again.
+    command:
+      machine: node2
+      type: |-
+        on() { sshpass -p centos ssh -o StrictHostKeyChecking=no "$@"; }
+        for i in 1 3 4; do
+          on node$i "iscsiadm -m node --logout; echo InitiatorName=iqn.2023-02.com.example:node$i.init > /etc/iscsi/initiatorname.iscsi"
+          targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls create iqn.2023-02.com.example:node$i.init
+        done
+        targetcli saveconfig
+        for i in 1 3 4; do on node$i "systemctl restart iscsid; iscsiadm -m node --login"; done
+  - goal: acls
     each: *nodes
     when: >-
       machines.$node.initiator.automatic && machines.$node.initiator.name != 'iqn.2023-02.com.example:$node.init'
@@ -180,12 +200,26 @@ hints:
       type: echo InitiatorName=iqn.2023-02.com.example:$node.init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
   - goal: acls
     each: *nodes
+    when: >-
+      'iqn.2023-02.com.example:$node.init' in machines.node2.target.acls && !(machines.$node.initiator.name in machines.node2.target.acls)
+      && !machines.exists(m, machines[m].initiator.name == 'iqn.2023-02.com.example:$node.init')
+    nudge: &acl-look {ko: targetcli ls의 acls를 $node의 이니시에이터 이름과 비교합니다., en: Compare the acls in targetcli ls with the initiator name of $node.}
+    diagnosis:
+      ko: $node의 이름이 ACL과 다르므로, 이름을 고치고 iscsid가 다시 읽게 합니다.
+      en: The name of $node differs from its ACL, so correct it, and have iscsid read it.
+    command:
+      machine: $node
+      type: echo InitiatorName=iqn.2023-02.com.example:$node.init > /etc/iscsi/initiatorname.iscsi; systemctl restart iscsid
+  - goal: acls
+    each: *nodes
     when: size(machines.node2.target.names) > 0 && !(machines.$node.initiator.name in machines.node2.target.acls)
-    nudge: {ko: targetcli ls의 acls를 $node의 이니시에이터 이름과 비교합니다., en: Compare the acls in targetcli ls with the initiator name of $node.}
+    nudge: *acl-look
     diagnosis: {ko: 이름이 정확히 같은 ACL이 없으면 로그인이 오류 24로 실패합니다., en: 'Without an ACL of exactly that name, the login fails with error 24.'}
     command:
       machine: node2
-      type: targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls create fact(machines.$node.initiator.name)
+      type: |-
+        targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls create fact(machines.$node.initiator.name)
+        targetcli saveconfig
   - goal: acls
     each: *nodes
     when: >-
@@ -200,6 +234,7 @@ hints:
       type: |-
         targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls delete fact(machines.$node.initiator.name)
         targetcli iscsi/fact(machines.node2.target.names[0])/tpg1/acls create fact(machines.$node.initiator.name) add_mapped_luns=true
+        targetcli saveconfig
 
   - goal: acls
     when: >-
@@ -252,12 +287,23 @@ hints:
     command: {machine: $node, type: iscsiadm -m session --rescan}
 
   - goal: cluster
+    when: >-
+      machines.node1.cluster.name == 'pcs-lab' && machines.node1.cluster.quorate
+      && size(machines.node1.cluster.nodes) == 4 && 'node2.example.com' in machines.node1.cluster.online
+    nudge: {ko: pcs status에 어떤 노드가 나옵니까?, en: Which nodes does pcs status list?}
+    diagnosis:
+      ko: node2.example.com 노드는 멤버가 아니어야 하므로 클러스터에서 제거합니다.
+      en: node2.example.com must not be a member, so remove it from the cluster.
+    command: {machine: node1, type: pcs cluster node remove node2.example.com}
+  - goal: cluster
     each: *nodes
     when: >-
       machines.$node.cluster.configured && !(machines.node1.cluster.name == 'pcs-lab' && size(machines.node1.cluster.nodes) == 3
       && ['node1', 'node3', 'node4'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n))))
     nudge: {ko: $node의 pcs cluster config에서 클러스터 이름과 노드를 확인합니다., en: Check the cluster name and nodes in pcs cluster config on $node.}
-    diagnosis: {ko: 노드는 하나의 클러스터에만 속할 수 있습니다. 기존 클러스터를 먼저 삭제합니다., en: A node can belong to only one cluster. Destroy the existing one first.}
+    diagnosis:
+      ko: $node의 클러스터는 이름이나 노드 구성이 다르므로, 삭제하고 다시 만듭니다.
+      en: The cluster of $node has another name or other nodes, so destroy it and start again.
     command: {machine: $node, type: pcs cluster destroy --all}
   - goal: cluster
     when: '!machines.node1.cluster.configured'

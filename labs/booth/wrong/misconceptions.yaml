@@ -29,6 +29,7 @@
   when: >-
     ['node1', 'node3'].exists(n, lossPolicy(n, 'app', 'webticket') == 'freeze')
   explains: [ticket, site-cut-off]
+  command: loss-policy=freeze
   attempts:
     - replace: {loss-policy=stop: loss-policy=freeze}
 
