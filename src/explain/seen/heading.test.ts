@@ -31,3 +31,8 @@ test('a long condition is not cut like a command', () => {
   );
   expect(headingOf(unmet)).toEqual({ title: unmet });
 });
+
+test('a sentence is not cut inside parentheses', () => {
+  const obstacle = asTranslated('The start of fs failed (No device. Expected /dev/a), and is not tried again.');
+  expect(headingOf(asTranslated('node2 failed to serve web.'), obstacle).seen).toEqual(obstacle);
+});

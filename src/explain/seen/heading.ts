@@ -8,9 +8,9 @@ export type Heading = Pick<Card, 'title' | 'seen'>;
 
 const TITLE_LENGTH_MAX = 80;
 
-/** A full stop or colon inside a quoted error ends nothing. */
-const SENTENCE_END = /(?<=\.)\s+(?![^“]*”)/;
-const BEFORE_OUTPUT = /^(.{20,}?): (?![^“]*”)(.+)/s;
+/** A full stop or colon inside a quoted error or parentheses ends nothing. */
+const SENTENCE_END = /(?<=\.)\s+(?![^“]*”|[^(“]*\))/;
+const BEFORE_OUTPUT = /^(.{20,}?): (?![^“]*”|[^(“]*\))(.+)/s;
 const LONG_COMMAND = /“(\S+) [^”]{25,}”/;
 /** Its quotation is an author's sentence, which says nothing if it is cut like a command. */
 const UNMET_CONDITION = /” (was not|stopped being) true/;

@@ -38,6 +38,8 @@ const LOOKS: readonly (readonly [RegExp, string])[] = [
   [/^(?=.*\.cluster\.quorate\b(?! \?)).*(node_state|\.online\b|\.addresses\b).*/s, 'pcs status --full'],
   // `quorate ? a : b` only chooses the node to ask.
   [/\bquorate\b(?! \?)/, 'corosync-quorumtool'],
+  // Failures are recorded in the CIB, but not in its configuration.
+  [/\bcib\(.*(fail-count-|@rc-code)/s, 'pcs status --full'],
   [/\b(cib|property|option|meta|parameter)\(|\.parameters\b/, 'pcs config'],
   [/\b(resources?|runs)\(|\.cluster\b/, 'pcs status --full'],
 ];
