@@ -99,6 +99,15 @@ test('a line that another solution has is not called wrong', async () => {
   expect((await explain(await Replay.of({ ...lab, solutions }, work), { goal: 'page' }))?.cause).toBeNull();
 });
 
+test('a correction that only makes its line do nothing is no slip', async () => {
+  const files = { ...FILES, 'solution.sh': `${SOLUTION}node1# rm -f /srv/site/index2\n` };
+
+  expect(await explained(`${SOLUTION}node1# rm -f /srv/site/index\n`, files)).toMatchObject({
+    cause: null,
+    replays: 1,
+  });
+});
+
 test('however many words are suspected, only a few are replayed', async () => {
   const notes = Array.from({ length: 20 }, (_, at) => `node1# echo welcom > /root/note${at}\n`).join('');
 
@@ -144,6 +153,28 @@ describe("the lab's next hint", () => {
     const explanation = await explained(UNFINISHED, filesWith({ hints: erasing }));
 
     expect(explanation?.cards[0]?.repair?.text.en).toContain('`rm -rf` erases');
+  });
+
+  test("is left out if it builds on the card's slip", async () => {
+    const repairWith = async (type: string) => {
+      const goals = [
+        {
+          id: 'page',
+          text: 'Page',
+          succeeds: 'node1# grep -qxf /srv/site/index /etc/greetings || grep -qx welcome /srv/site/index',
+        },
+      ];
+      const explanation = await explained(
+        TYPO,
+        filesWith({ goals, hints: [{ ...hints[0], command: { machine: 'node1', type } }] }),
+      );
+
+      expect(explanation?.cause?.lines).toMatchObject([{ word: 'welcom' }]);
+      return explanation?.repair;
+    };
+
+    expect(await repairWith('echo welcom > /etc/greetings')).toBeNull();
+    expect(await repairWith('echo welcome > /srv/site/index')).toHaveLength(1);
   });
 
   test('stays locked', async () => {

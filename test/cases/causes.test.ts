@@ -8,7 +8,10 @@ import { attemptAt, filesOfCase } from './attempted-lab';
 import { quorate, temporaryFile } from './quorate';
 
 const read = (name: string) => readFileSync(new URL(`causes/${name}`, import.meta.url), 'utf8');
-/** A pattern must match above the hint, and after `!` it must not. After `>` it is matched against all lines. */
+/**
+ * A pattern must match above the hint, and after `>` anywhere. After `!` it must match nowhere on the card, and after `<`
+ * not above the hint, which may rightly say the same.
+ */
 const rows = read('expected.tsv')
   .trim()
   .split('\n')
@@ -25,12 +28,14 @@ async function explained(name: string, asked?: Question) {
 for (const [name = '', ...patterns] of rows)
   test(`explains ${name}`, everydayIf(EVERYDAY.includes(name)), async () => {
     const report = reportOf(await explained(name), 'en').join('\n');
-    const [card] = report.slice(report.indexOf('\nSeen: ')).split('\nHint:');
+    const card = report.slice(report.indexOf('\nSeen: '));
+    const [aboveHint] = card.split('\nHint:');
 
     for (const pattern of patterns)
       if (pattern.startsWith('!')) expect(card).not.toMatch(new RegExp(pattern.slice(1)));
+      else if (pattern.startsWith('<')) expect(aboveHint).not.toMatch(new RegExp(pattern.slice(1)));
       else if (pattern.startsWith('>')) expect(report).toMatch(new RegExp(pattern.slice(1)));
-      else expect(card).toMatch(new RegExp(pattern));
+      else expect(aboveHint).toMatch(new RegExp(pattern));
   });
 
 test('the guard of lost orders names their line too, and offers only the way back', RELEASE_ONLY, async () => {

@@ -89,7 +89,7 @@ const CASES: readonly Case[] = [
   {
     name: 'iscsi.lun-repeated',
     goal: 'luns',
-    says: /Seen: A backstore is not exported as a.*line 6:.*Try `\/backstores\/fileio\/gfs2`/s,
+    says: /Seen: A backstore is not exported as a/,
   },
   {
     name: 'second-link.not-applied',
@@ -101,7 +101,7 @@ const CASES: readonly Case[] = [
   {
     name: 'apache.written-in-other-folder',
     goal: 'prepared',
-    says: /Seen: The configuration that httpd reads on node1.*line 2:.*Try `\/etc\/httpd\/conf\.d\/server-status\.conf`/s,
+    says: /Seen: The configuration that httpd reads on node1/,
   },
   { name: 'lvm.edited-after-cd', goal: 'identity', says: /Seen: The system ID of node3 is not/ },
   {
@@ -114,7 +114,7 @@ const CASES: readonly Case[] = [
     name: 'tomcat.archive-in-other-folder',
     goal: 'application',
     isStudentEdition: true,
-    says: /Seen: On node4, “curl …” fails \(exit status.*line 2:.*Try `\/var\/lib\/tomcat\/webapps\/`/s,
+    says: /Seen: On node4, “curl …” fails \(exit status/,
     never: /dnf/,
   },
   {
@@ -155,7 +155,7 @@ const CASES: readonly Case[] = [
     name: 'cluster-logging.copy-edited',
     goal: 'corosync',
     isStudentEdition: true,
-    says: /Seen: Corosync on node1 was stopped in a.*line 2:.*Try `\/etc\/corosync\/corosync\.conf`/s,
+    says: /Seen: Corosync on node1 was stopped in a/,
     never: />>/,
   },
   {
@@ -242,11 +242,15 @@ const CASES: readonly Case[] = [
     says: /Seen: An attribute of node1 was changed in/,
     never: /line 1: /,
   },
-  { name: 'third-vote.other-package', goal: 'vote', says: /install corosync-qnetd.*Cause: [^\n]*corosync-qdevice/s },
+  {
+    name: 'third-vote.other-package',
+    goal: 'vote',
+    says: /Seen: node1 does not use a quorum device.*status corosync-qdevice/,
+  },
   {
     name: 'priority-fencing.parameter-for-meta',
     goal: 'priority',
-    says: /Seen: The priorities in the group database do.*line 1:.*Try `meta`/s,
+    says: /Seen: The priorities in the group database do/,
   },
   {
     name: 'fence-levels.separate-and-swapped',

@@ -5,7 +5,7 @@ import type { World } from '../../world/world';
 import { align } from '../changes/alignment';
 import type { Inquiry } from '../inquiry';
 import { type Difference, differencesOf, withDifferences } from '../words/differences';
-import { hasValue, isTypo, namesIn, renamed, type Token, tokensOf } from '../words/tokens';
+import { hasValue, namesIn, renamed, type Token, tokensOf } from '../words/tokens';
 import { fileIn } from '../work/files';
 import { guideSteps } from '../work/guide-steps';
 import { isAnswer, isCommand, isWait, type Line } from '../work/line';
@@ -13,6 +13,7 @@ import type { PlayedLine } from '../work/replay';
 import { saveOf } from '../work/saves';
 import { workOfScript } from '../work/script-work';
 import { type Correction, correctionBetween } from './correction';
+import { differInDigits, isMisspelling, isSlipOfHand } from './of-the-hand';
 
 /** A replay goes from the slip to the end, so older lines cost too much. */
 const LINES_MAX = 150;
@@ -50,12 +51,6 @@ function rightWays({ exam, solutions, text }: Lab, start: World): Line[][] {
 
   return [...solved, guide].map((lines) => lines.filter((line) => !isAnswer(line)));
 }
-
-const lettersOf = (name: string) => [...name].sort().join('');
-
-/** Two exchanged letters are two edits, which is too many for a short name. */
-const isMisspelling = (name: string, other: string) =>
-  isTypo(name, other) || (name.length === other.length && lettersOf(name) === lettersOf(other));
 
 /** The words of a command, or the lines that a save has added to its file. */
 function writtenBy({ line, started }: PlayedLine): Token[] {
@@ -112,8 +107,6 @@ function proposalsOf({ work: { lab, start, played } }: Inquiry): Proposal[] {
 
 const correctionOf = ({ from, to }: Difference) => correctionBetween(from, to);
 
-const differInDigits = ({ from, to }: Difference) => from.replace(/\d/g, '') === to.replace(/\d/g, '');
-
 const nameOf = (word: string) => /^[\w.-]+=/.exec(word)?.[0];
 
 /** Another option in the word's place would be another command. The student's may have a purpose of its own. */
@@ -133,7 +126,9 @@ function scoreOf({ own, difference }: Proposal, finding: string): number {
 /** The likeliest first. Of equally likely ones, the latest line comes first, since it may be a second try. */
 export function candidatesOf(inquiry: Inquiry): Candidate[] {
   const { failure, work } = inquiry;
-  const proposals = proposalsOf(inquiry).filter(isOneWord);
+  const proposals = proposalsOf(inquiry).filter(
+    (each) => isOneWord(each) && isSlipOfHand(correctionOf(each.difference)),
+  );
   const onAnyMachine = ({ machine, command }: Line) => renamed(command, machine, '');
 
   const slips = groupBy(proposals, ({ own, difference }) =>

@@ -1,4 +1,4 @@
-/** A slip is one word whose correction removes the finding in a replay, and which no later line has corrected. */
+/** A slip is one word whose correction removes the finding in a replay, and which later lines have left harmful. */
 import { type Effect, effectsBetween, principal } from '../../lab/effects';
 import { asHandedIn } from '../../lab/grading/after-actions';
 import type { World } from '../../world/world';
@@ -53,6 +53,22 @@ function isRetyped({ own, correction: { to }, replaced }: Candidate, { played }:
   return to.length >= TELLING_LENGTH && later.some(({ line }) => hasValue(line.command, to));
 }
 
+/** To make a line do nothing is to take it back, and no correction. */
+function onlyDisarms({ own }: Candidate, work: Replay, replay: Replay): boolean {
+  return own.hasEffect && !replay.played[work.played.indexOf(own)]?.hasEffect;
+}
+
+/** Later work has made up for the slip if it is enough to enter again the other lines that it made fail. */
+async function isMadeUpFor({ replaced }: Candidate, { work, subject, check }: Inquiry, replay: Replay) {
+  const retries = work.played
+    .filter(({ line, status }, at) => status !== 0 && replay.played[at]?.status === 0 && !replaced.has(line))
+    .flatMap(({ line, isSkipped }) => (isSkipped ? [] : [line]));
+  if (retries.length === 0) return false;
+
+  const retried = await work.with([...work.lines, ...retries], ({ status }) => status !== 0);
+  return retried !== null && !(await failureIn(check, await asGraded(work.lab, subject, await retried.end())));
+}
+
 /** The facts that the slip has made different, with the values that they still have. Undefined if none is left. */
 function lastingEffects({ own }: Candidate, { work, world }: Inquiry, replay: Replay, end: World) {
   const corrected = replay.before(work.played.indexOf(own) + 1);
@@ -94,7 +110,7 @@ export async function findSlip(
 
   const blameIfProven = async (candidate: Candidate) => {
     const replay = await replayWith(candidate, work);
-    if (!replay) return undefined;
+    if (!replay || onlyDisarms(candidate, work, replay)) return undefined;
 
     const end = await asGraded(work.lab, subject, await replay.end());
     const effects = lastingEffects(candidate, inquiry, replay, await asHandedIn(end));
@@ -102,7 +118,7 @@ export async function findSlip(
 
     checksLeft--;
     const isProven = !(await failureIn(check, end)) && (await keepsChecks(work.lab, graded, end));
-    return isProven ? blameOf(candidate, effects) : undefined;
+    return isProven && !(await isMadeUpFor(candidate, inquiry, replay)) ? blameOf(candidate, effects) : undefined;
   };
 
   for (const candidate of candidates.filter((each) => !isRetyped(each, work)).slice(0, REPLAYS_MAX)) {
