@@ -69,6 +69,8 @@ function misspellings(own: PlayedLine, names: ReadonlySet<string>): Proposal[] {
   return writtenBy(own).flatMap((token) =>
     namesIn(token.text)
       .filter((name) => name.length >= NAME_LENGTH_MIN && !names.has(name))
+      // The `n` of printf's `\n` is no part of the next name.
+      .filter((name) => !(token.text.includes(`\\${name}`) && names.has(name.slice(1))))
       .flatMap((name) => {
         const [meant, another] = [...names].filter((other) => isMisspelling(name, other));
         if (meant === undefined || another !== undefined) return [];
