@@ -961,6 +961,7 @@ steps:
         'node{2..4}': 'node{2..3}'
         "  on node4.example.com { address 192.168.90.140:7789; node-id 3; }\n": ''
         ' node4.example.com; }': '; }'
+        ';node4.example.com:node4': ''
         'each: [node1, node2, node3, node4]': 'each: [node1, node2, node3]'
         /dev/sdb /dev/sdc: /dev/sd[b-g]
         /dev/sdd: /dev/vdc
@@ -969,6 +970,20 @@ steps:
         "' node4.example.com; }'": "' node3.example.com; }'"
         'dnf: node{1..3}': 'dnf: node{1..2}'
         disk /dev/sdb: disk /dev/sdg
+      # The lab's own would take the mirror of the step drbd for this one, if its file is left.
+      hints:
+        - goal: [mirror, mounted]
+          each: *members
+          when: >-
+            files('$node', '/etc/drbd.d').contains('/dev/vdb') && (files('$node', '/etc/drbd.d').contains('/dev/vdc') || !reached('mirror'))
+          nudge: {ko: $node에서 /etc/drbd.d를 확인합니다., en: Look in /etc/drbd.d on $node.}
+          diagnosis:
+            ko: $node에 /dev/vdb를 쓰는 .res 파일이 있지만, 이번 미러는 /dev/vdc에 만듭니다. 그 미러를 내리고 파일을 옮겨 둡니다.
+            en: $node has a .res file for /dev/vdb, but this mirror belongs on /dev/vdc. Take that one down, and put its file aside.
+          command:
+            machine: $node
+            type: >-
+              old=$(grep -l /dev/vdb /etc/drbd.d/*.res); drbdadm down $(awk '$1 == "resource" {print $2}' $old) && mv $old /root/
 
   - id: mariadb
     title: {ko: 'MariaDB: DRBD에서 LVM으로', en: 'MariaDB: from DRBD to LVM'}
