@@ -1052,12 +1052,14 @@ steps:
         'node{2..4}': 'node{2..3}'
         "  on node4.example.com { address 192.168.90.140:7789; node-id 3; }\n": ''
         ' node4.example.com; }': '; }'
+        ';node4.example.com:node4': ''
         'each: [node1, node2, node3, node4]': 'each: [node1, node2, node3]'
         /dev/sdb /dev/sdc: /dev/sd[b-g]
         node1-4: node1-3
         four nodes: three nodes
         네 노드: 세 노드
         /dev/sdd: /dev/vdd
+        "starts-with(@id, 'cli-ban-')": "starts-with(@id, 'cli-ban-') and @node!='node2.example.com'"
         /dev/sdb: /dev/sdg
         disk /dev/sdc: disk /dev/sdg
         'node4# dnf': 'node3# dnf'
@@ -1082,7 +1084,7 @@ steps:
             - each: *members
               probe: {machine: $node, run: '! lsblk -rno NAME /dev/sd[b-g] | grep ^drbd[0-9]'}
               otherwise: {ko: $node의 사본이 /dev/vdd가 아닌 공유 디스크에 있습니다., en: "$node's copy is on a shared disk, not on /dev/vdd."}
-      # The lab's own take any mirror, address or volume group for this one. Each goal's last hint here always fits.
+      # The lab's own take any mirror, address or volume group for this one. Each goal's last hint here replaces them.
       hints:
         - goal: mirror
           each: *members
