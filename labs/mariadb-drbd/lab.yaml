@@ -305,7 +305,7 @@ hints:
     diagnosis:
       ko: $node에 직접 마운트한 미러가 남아 있습니다. 그 파일은 미러에 그대로 남습니다.
       en: The mirror is still mounted by hand on $node. Its files stay on it when you unmount it.
-    command: {machine: $node, type: umount /var/lib/mysql; pcs resource cleanup}
+    command: {machine: $node, type: umount /var/lib/mysql; pcs resource refresh}
   - goal: service
     each: [node1, node2, node3, node4]
     when: >-
@@ -316,7 +316,7 @@ hints:
     diagnosis:
       ko: MariaDB를 시작하기 전에 $node에 직접 마운트한 미러를 해제합니다. 그 파일은 미러에 그대로 남습니다.
       en: Before MariaDB starts, unmount the mirror that is mounted by hand on $node. Its files stay on it.
-    command: {machine: $node, type: umount /var/lib/mysql; pcs resource cleanup}
+    command: {machine: $node, type: umount /var/lib/mysql; pcs resource refresh}
   - goal: volume
     each: [node1, node2, node3, node4]
     when: >-

@@ -145,6 +145,17 @@ hints:
       ko: $node의 DRBD가 StandAlone 상태여서 연결을 시도하지 않습니다.
       en: DRBD on $node is StandAlone, so it doesn't try to connect.
     command: {machine: $node, type: drbdadm connect all}
+  # The cluster would restart a copy that stays Primary by hand, and so cut the first sync short.
+  - goal: mirror
+    each: [node1, node2, node3, node4]
+    when: >-
+      size(resources('linbit:drbd')) > 0 && size(machines.$node.drbd.options) > 0
+      && ['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].drbd.upToDate) == 0)
+    nudge: *drbd
+    diagnosis:
+      ko: UpToDate인 사본이 없으므로, 한 노드를 잠시 강제로 Primary로 만들어 다른 사본을 덮어씁니다.
+      en: No copy is UpToDate, so force one node to be Primary for a moment, which overwrites the other copies.
+    command: {machine: $node, type: drbdadm primary --force all; drbdadm secondary all}
   - goal: mirror
     each: [node1, node2, node3, node4]
     when: size(machines.$node.drbd.options) > 0 && ['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].drbd.upToDate) == 0)
@@ -334,6 +345,22 @@ hints:
     when: >-
       runs('Filesystem directory=/var/lib/pgsql/data') != ''
       && file(runs('Filesystem directory=/var/lib/pgsql/data'), '/var/lib/pgsql/data/PG_VERSION') == ''
+      && file(runs('Filesystem directory=/var/lib/pgsql/data'), '/var/lib/pgsql/data/postgresql.conf') != ''
+    nudge: {ko: initdb는 비어 있는 디렉터리만 초기화합니다., en: initdb initializes only an empty directory.}
+    diagnosis:
+      ko: 미러에 postgresql.conf만 있고 데이터베이스는 없으므로, 그 파일을 /root로 옮기고 초기화합니다.
+      en: The mirror has a postgresql.conf but no database, so move that file to /root and initialize it.
+    command:
+      machine: runs(Filesystem directory=/var/lib/pgsql/data)
+      type: |-
+        mv /var/lib/pgsql/data/postgresql.conf /root/
+        chown postgres:postgres /var/lib/pgsql/data
+        postgresql-setup --initdb
+        pcs resource cleanup
+  - goal: database
+    when: >-
+      runs('Filesystem directory=/var/lib/pgsql/data') != ''
+      && file(runs('Filesystem directory=/var/lib/pgsql/data'), '/var/lib/pgsql/data/PG_VERSION') == ''
     nudge:
       ko: 데이터베이스는 미러가 마운트된 노드에서 한 번만 초기화합니다.
       en: Initialize the database once, on the node that has the mirror mounted.
@@ -505,7 +532,9 @@ hints:
     diagnosis: {ko: 대기 상태인 노드는 아무것도 넘겨받지 않습니다., en: 'A node is in standby, so it takes nothing over.'}
     command: {machine: node1, type: pcs node unstandby --all}
   - goal: [power, review, weaknesses]
-    when: cib('node1', "//node_state//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']")
+    when: >-
+      runs('heartbeat:pgsql|systemd:postgresql|service:postgresql|postgresql.service') != ''
+      && cib('node1', "//node_state//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']")
     nudge: {ko: pcs resource failcount show 출력을 확인합니다., en: Check pcs resource failcount show.}
     diagnosis:
       ko: 기록된 실패는 원인을 고친 뒤에도 지울 때까지 그 노드를 막습니다.
