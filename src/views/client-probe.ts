@@ -1,9 +1,10 @@
 /** What the judge's client has seen of a run, for the topology and the timeline. */
 import type { Health } from '../analysis/health/state';
 import { lostFilesText, problemText } from '../analysis/judge/messages';
-import type { Observation } from '../analysis/judge/observe';
+import type { AddressState, Observation } from '../analysis/judge/observe';
 import type { Problem } from '../analysis/judge/problem';
 import type { Answer } from '../analysis/judge/request';
+import { groupBy } from '../kernel/group';
 import type { World } from '../world/world';
 import { plannedOutagesIn } from './account/accounts';
 import { cacheServerOf, sightingsOf } from './account/sightings';
@@ -44,6 +45,12 @@ function requestOf(problem: Problem | null, answers: readonly Answer[]): Pick<Se
   return { request: { address: failed.address, port: failed.port, isAnswered: problem.kind !== 'no-answer' } };
 }
 
+/** Two services can be configured with one address. The page knows a client by its address, and shows the one that fails. */
+const onePerAddress = (addresses: readonly AddressState[]): AddressState[] =>
+  [...groupBy(addresses, ({ address }) => address).values()].flatMap(
+    (states) => states.find(({ problem }) => problem) ?? states.slice(0, 1),
+  );
+
 /** `earlier` yields the worlds that led to `world`, newest first. */
 export function clientsOf(
   world: World,
@@ -57,7 +64,7 @@ export function clientsOf(
   const planned = plannedOutagesIn(sightings, addresses);
   const labService = labServiceOf(observation, declared);
 
-  const judged = addresses.flatMap((state): ClientView | [] => {
+  const judged = onePerAddress(addresses).flatMap((state): ClientView | [] => {
     const { address, answers, holders, problem, downSince, outages } = state;
     const cachedBy = cacheServerOf(state);
     const answer = answers.find((each) => each.problem) ?? answers[0];

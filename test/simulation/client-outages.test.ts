@@ -246,3 +246,16 @@ test('a passed test quotes no outage of a server whose port is unknown', async (
 
   expect(told).not.toContain('outage after a fault');
 });
+
+test('an address that two services are given has one client, who is served again once it is taken from one', async () => {
+  const { type, seen } = await shop('ocf:local:stock');
+  const { address } = seen().client;
+  const clientsAt = () => seen().view.clients.filter((client) => client.address === address);
+
+  await type(`pcs resource create twin ocf:heartbeat:IPaddr2 ip=${address} cidr_netmask=24 --force`, 30);
+  expect(seen().view.services.map(({ id }) => id)).toContain('twin');
+  expect(clientsAt()).toHaveLength(1);
+
+  await type('pcs resource update twin ip=192.168.90.88', 60);
+  expect(clientsAt()).toMatchObject([{ problem: null, downSince: null }]);
+});

@@ -123,7 +123,9 @@ export function observe(world: World, before?: Observation, options: Options = {
       return { ...answer, provenOn: answer.machine ?? endpoint.provenOn };
     });
   const asked = entrances.map((entrance) => {
-    const earlier = before?.addresses.find(({ address }) => address === entrance.address);
+    // Two services can be configured with one address, and each has its own answers there.
+    const atAddress = before?.addresses.filter(({ address }) => address === entrance.address) ?? [];
+    const earlier = atAddress.find(({ owner }) => owner === entrance.owner.id) ?? atAddress[0];
     const known = earlier?.answers ?? [];
     if (isSameOutside && isSameConfiguration) return { entrance, earlier, answers: known };
     return { entrance, earlier, answers: askAt(entrance, known.filter(isRemembered)) };

@@ -69,7 +69,13 @@ export function Store({ store, batches }: { store: PlacedStore; batches: readonl
       <Drum size={box} isCracked={isDamaged && !hasLosses} />
       {name.height > 0 && (
         <div className="store-name" style={name}>
-          <Fitted size={name}>{disk ? <Disk disk={disk} width={store.inside?.name.width} /> : machine}</Fitted>
+          <Fitted size={name}>
+            {disk ? (
+              <Disk disk={disk} width={store.inside?.name.width} />
+            ) : (
+              <span className="store-owner">{machine}</span>
+            )}
+          </Fitted>
         </div>
       )}
       {batches.length > 0 && <OrderTiles batches={batches} box={contents} />}
