@@ -89,3 +89,12 @@ test('the harm of a recent fault outranks the news of a later one', () => {
   expect(after({ ...FAILOVER, harms })).toContain('check the data');
   expect(after({ ...FAILOVER, harms, isSuperseded: true })).toContain('took over');
 });
+
+test('while failovers are being tried, the sentence says what is known without them', () => {
+  const healthy = serving([]);
+  const health = { ...healthy.health, state: 'checking' } as const;
+  const sites = [{ site: 'lab', fencing: null, tickets: [], remotes: [] }];
+
+  expect(titleOf({ ...healthy, health, sites })).toBe('The service answers');
+  expect(titleOf({ ...healthy, health, sites: [] })).toBe('The cluster is being checked…');
+});

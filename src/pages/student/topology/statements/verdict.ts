@@ -64,7 +64,7 @@ const isDataInDoubt = (view: PublicView): boolean =>
   view.roles.copies.some(({ stranded }) => stranded);
 
 export function verdict(view: PublicView): Headline {
-  const { health, clients, resources, playback, past } = view;
+  const { health, clients, resources } = view;
   const [client] = clients;
   const answer = client?.servedBy ? { subject: [client.address], machine: client.servedBy } : undefined;
   const plain = { tone: 'plain', subject: [] } as const;
@@ -81,10 +81,9 @@ export function verdict(view: PublicView): Headline {
     return isAnswered ? { kind: 'serves', tone: 'good', ...answer } : { kind: 'pings', tone: 'plain', ...answer };
   }
 
-  // A recording moves on before any check could finish.
-  const isRecorded = Boolean(playback || past);
   if (clients.some(({ isUnverified }) => isUnverified)) return { kind: 'unverified', tone: 'warn', subject: [] };
-  if (health.state === 'checking' && (!isRecorded || view.sites.length === 0)) return { kind: 'checking', ...plain };
+  // Trying a large cluster's failovers takes long. Once the cluster is read, what is known without them is said meanwhile.
+  if (health.state === 'checking' && view.sites.length === 0) return { kind: 'checking', ...plain };
 
   if (isAnswered) {
     const tone = view.orders?.costs.lost ? 'plain' : 'good';
