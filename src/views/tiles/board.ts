@@ -8,7 +8,7 @@ import { failedOutcome, passedOutcome, recoveredOutcome, unscoredOutcome } from 
 import { PICTURE_OF_KIND } from './pictures';
 import { derivedTile, derivedTileId, type PlannedTile, planTiles } from './plan';
 import { serviceTiles } from './service-tiles';
-import type { FaultPicture, TestTile } from './tile-view';
+import { type FaultPicture, type TestTile, UNNAMED_STEPS, type UnnamedStep } from './tile-view';
 
 /** What a tile plays. */
 export interface Replay {
@@ -54,6 +54,8 @@ export class TileBoard {
   readonly #trials: readonly Trial[];
   readonly #slots: Slot[];
   readonly #ended = new Map<string, Attempt>();
+  /** The derived trials that have passed without a tile. */
+  readonly #unshown: Pick<TriedTrial, 'trial' | 'kind'>[] = [];
   #locked: readonly Trial[];
 
   constructor(trials: readonly Trial[]) {
@@ -89,6 +91,7 @@ export class TileBoard {
   addDerived({ trial, kind, isPreparation, title, downtimeMs = 0, moments, recovered, isUnscored }: TriedTrial): void {
     const slot = this.#slots.find(({ plan }) => plan.id === derivedTileId(kind) && plan.trials.includes(trial));
     if (slot && recovered) this.#addRecovery(slot, this.#trial(trial), recovered);
+    if (!slot) this.#unshown.push({ trial, kind });
     if (!slot || isPreparation) return;
 
     slot.passes++;
@@ -213,11 +216,17 @@ export class TileBoard {
     return trial && disasterTile(plan, this.#ended.get(trial.id), this.#locked.includes(trial));
   }
 
+  #alsoPassed({ plan }: Slot): UnnamedStep[] {
+    const own = this.#unshown.filter(({ trial }) => plan.trials.includes(trial));
+    return UNNAMED_STEPS.filter((step) => own.some(({ kind }) => kind === step));
+  }
+
   #tileOf(slot: Slot): TestTile {
     const { plan, passes, failures } = slot;
     const state = this.#stateOf(slot);
     const shown = this.#shownIn(slot);
     const isCounted = plan.picture !== 'command' && (state === 'passed' || state === 'running');
+    const alsoPassed = state === 'passed' ? this.#alsoPassed(slot) : [];
 
     return {
       ...plan,
@@ -228,6 +237,7 @@ export class TileBoard {
       failures: failures.map(({ trial }) => trial),
       played: shown?.replay?.trial,
       outageMs: shown?.outageMs,
+      ...(alsoPassed.length > 0 && { alsoPassed }),
     };
   }
 }

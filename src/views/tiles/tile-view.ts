@@ -47,6 +47,10 @@ export interface TileView {
   readonly tries?: number;
 }
 
+/** A promise is tried with these whether it names them or not. */
+export const UNNAMED_STEPS = ['move', 'restart'] as const;
+export type UnnamedStep = (typeof UNNAMED_STEPS)[number];
+
 /** A tile of a lab's test. */
 export interface TestTile extends TileView {
   readonly id: string;
@@ -58,6 +62,8 @@ export interface TestTile extends TileView {
   readonly played?: string;
   /** The outage that a passed tile tells of. */
   readonly outageMs?: Millis;
+  /** What its promises have also passed, without a tile for it. */
+  readonly alsoPassed?: readonly UnnamedStep[];
   /** The id of the chapter that helps with it. */
   readonly chapter?: string;
   /** In a staged lab, the disaster to work on: the first that isn't survived. */

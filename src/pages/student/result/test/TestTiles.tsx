@@ -1,4 +1,4 @@
-import type { TestTile } from '../../../../views/tiles/tile-view';
+import { type TestTile, UNNAMED_STEPS } from '../../../../views/tiles/tile-view';
 import { useMessages } from '../../../messages';
 import { act } from '../../../shared/state/actions';
 import { useSession } from '../../../shared/state/session';
@@ -35,6 +35,11 @@ export function TestTiles({ tiles, isCompact = false, offersReplays = false }: P
     tiles.find(({ id }) => id === chosen) ??
     (isCompact ? tiles.find(({ state }) => state === 'failed') : undefined);
 
+  // Another promise may have failed in such a step, which then has a tile.
+  const alsoPassed = UNNAMED_STEPS.filter(
+    (step) => tiles.some((tile) => tile.alsoPassed?.includes(step)) && !tiles.some(({ picture }) => picture === step),
+  );
+
   return (
     <div className="test-tiles">
       <TileGrid label={t.trials} isCompact={isCompact}>
@@ -48,6 +53,9 @@ export function TestTiles({ tiles, isCompact = false, offersReplays = false }: P
         ))}
       </TileGrid>
       {isCompact && selected && <TileCaption tile={selected} />}
+      {!isCompact && alsoPassed.length > 0 && (
+        <p className="goal-reason">{t.alsoPassed(alsoPassed.map((step) => t.unnamedSteps[step]))}</p>
+      )}
       {offersReplays && !selected && tiles.some(({ played }) => played) && <p className="goal-reason">{t.pressTile}</p>}
     </div>
   );
