@@ -41,6 +41,8 @@ function beforeYa(sentence: string): string | null {
   if (/야 (합니다|됩니다)$|안 됩니다$|정보입니다$/.test(sentence)) return null;
   const ending = ENDINGS.find(([from]) => sentence.endsWith(from));
   if (ending) return sentence.slice(0, -ending[0].length) + ending[1];
+  // These endings of an English word are read with a final vowel. After any other, 이어야 is always correct.
+  if (/([aiosuxy]|[dstv]e|[ns]t)입니다$/.test(sentence)) return `${sentence.slice(0, -3)}여`;
   if (/\w입니다$/.test(sentence)) return `${sentence.slice(0, -3)}이어`;
   // A past tense is that form with ㅆ under its last syllable: 했, 되었, 커졌.
   const past = /([가-힣])(?<!겠)습니다$/.exec(sentence)?.[1]?.charCodeAt(0) ?? 0;

@@ -1,4 +1,4 @@
-import type { Translated } from '../../text/translated';
+import { asTranslated, type Translated } from '../../text/translated';
 import type { DisasterKind } from './disaster-kinds';
 import type { PromiseFile } from './promise-schema';
 import type { PromisedFault } from './promised-faults';
@@ -46,23 +46,32 @@ const SOME_GOALS: Translated = { ko: '구성 중 테스트한 부분이', en: 't
 
 const withArticle = (name: string) => `${/^[aeiou]/.test(name) ? 'an' : 'a'} ${name}`;
 
+/** A mount is named by its directory, and any other resource without its class and parameters. */
+function serviceName(selector: string): Translated {
+  const name = selectorName(selector);
+  const directory = /^\S*Filesystem .*\bdirectory=(\S+)/.exec(name)?.[1];
+  if (directory) return { ko: `${directory} 파일 시스템`, en: `the filesystem on ${directory}` };
+
+  return asTranslated(name.replace(/ .*/, '').replace(/^(systemd|service|ocf|heartbeat):(\S+:)?/, ''));
+}
+
 function claimsOf(promise: PromiseFile): Claim[] {
   const { keepsWrites, staysUp, keepsQuorum, succeeds, keepsGoals } = promise;
-  const [served, oneHolder, fencedBy] = [promise.served, promise.oneHolder, promise.fencedBy].map(
-    (selector) => selector && selectorName(selector),
+  const [served, oneHolder, fencedBy] = [promise.served, promise.oneHolder, promise.fencedBy].map((selector) =>
+    selector ? serviceName(selector) : undefined,
   );
   const claim = (en: string, start: string, joining: string, final: string): Claim => ({
     joining: { ko: `${start}${joining}, `, en },
     final: { ko: `${start}${final}.`, en },
   });
-  const isSame = oneHolder === served;
+  const isSame = promise.oneHolder === promise.served;
   const goals = keepsGoals === 'all' ? ALL_GOALS : SOME_GOALS;
   const claims = [
-    served && claim(`${served} still answers`, `${served} 서비스가 `, '응답하고', '응답합니다'),
+    served && claim(`${served.en} still answers`, `${served.ko} 서비스가 `, '응답하고', '응답합니다'),
     oneHolder &&
       claim(
-        `${isSame ? 'it' : oneHolder} runs on one node only`,
-        `${isSame ? '' : `${oneHolder} 서비스가 `}한 곳에서만 `,
+        `${isSame ? 'it' : oneHolder.en} runs on one node only`,
+        `${isSame ? '' : `${oneHolder.ko} 서비스가 `}한 곳에서만 `,
         '실행되고',
         '실행됩니다',
       ),
@@ -82,7 +91,7 @@ function claimsOf(promise: PromiseFile): Claim[] {
         '살아남습니다',
       ),
     keepsQuorum && claim('one partition has quorum', '한 파티션이 쿼럼을 ', '유지하고', '유지합니다'),
-    fencedBy && claim(`${fencedBy} does the fencing`, `${fencedBy} 장치로 `, '펜싱하고', '펜싱합니다'),
+    fencedBy && claim(`${fencedBy.en} does the fencing`, `${fencedBy.ko} 장치로 `, '펜싱하고', '펜싱합니다'),
     succeeds && claim('the lab’s own checks pass', '확인용 명령이 ', '성공하고', '성공합니다'),
     keepsGoals && claim(`${goals.en} works again`, `장애가 끝나면 ${goals.ko} 다시 `, '동작하고', '동작합니다'),
   ];

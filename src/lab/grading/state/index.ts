@@ -168,6 +168,7 @@ function reasonFor(world: World, { subject, key, value }: Entry): Translated {
       ko: `${owner}의 ${path} 파일 내용이 과제와 다릅니다.`,
       en: `${path} on ${owner} isn't as the task says.`,
     };
+  const ownerIn = subject === 'cluster' ? { ko: '클러스터', en: 'the cluster' } : { ko: owner, en: owner };
   const found = valueIn(world, subject, key);
   const [named = key.replace(' */', ' ')] = keysInSections(world, subject, key);
   const ownKey = named.replace(RELATION, (_, relation, other) => `${relation} ${idOf(other)}`);
@@ -184,11 +185,11 @@ function reasonFor(world: World, { subject, key, value }: Entry): Translated {
   }
   if (found === false || value === false) {
     const statement = statementOf(ownKey, found, owner);
-    return inBoth((language) => `${owner}: ${statement[language]}.`);
+    return { ko: `${ownerIn.ko}: ${statement.ko}.`, en: `${owner}: ${statement.en}.` };
   }
   return {
-    ko: `${owner}의 "${name}" 값이 ${value} 대신 ${found}입니다.`,
-    en: `"${name}" of ${owner} is ${found}, not ${value}.`,
+    ko: `${ownerIn.ko}의 "${name}" 값이 ${found}입니다. 필요한 값은 ${value}입니다.`,
+    en: `"${name}" of ${ownerIn.en} is ${found}, not ${value}.`,
   };
 }
 
