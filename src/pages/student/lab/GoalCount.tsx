@@ -3,7 +3,7 @@ import { awaitsGrading, shownVerdicts } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { useIsSlides } from '../stepped/use-part';
-import { isScoreKnown, progressOf } from './goal-state';
+import { isBrokenGuard, isScoreKnown, progressOf } from './goal-state';
 import { labMessages } from './messages';
 
 /** The goals that are met and the points so far. */
@@ -16,7 +16,10 @@ export function GoalCount({ lab }: { lab: LabView }) {
   const { met, of } = progressOf(lab);
   const hasPoints = !isSlides && (isScored(lab.goals) || Boolean(lab.trials?.length));
   const score = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
-  const counts = [...(lab.isDrill || lab.hasTasks ? [] : [progress(met, of)]), ...(hasPoints ? [t.points(score)] : [])];
+  // Guards aren't counted, so a full count alone would read as finished.
+  const broken = met === of ? lab.goals.filter((goal) => isBrokenGuard(goal, lab)).length : 0;
+  const goalCounts = [progress(met, of), ...(broken > 0 ? [t.brokenGuards(broken)] : [])];
+  const counts = [...(lab.isDrill || lab.hasTasks ? [] : goalCounts), ...(hasPoints ? [t.points(score)] : [])];
 
   return (
     <span className="goals-count" role="status">

@@ -15,6 +15,8 @@ interface Props {
   readonly goals: readonly Goal[];
   /** Those that the text in view is about. */
   readonly relevant: readonly Goal[];
+  /** Those that unfold, if they are more than the relevant ones. */
+  readonly unfolding?: readonly Goal[];
   readonly skipped: Skipped | null;
   /** Otherwise the steps' bar shows the progress, and the count is mostly for a screen reader. */
   readonly showsCount?: boolean;
@@ -23,14 +25,22 @@ interface Props {
 }
 
 /** Pinned below the text: the goal to work on, with its advice and hints. The others unfold. */
-export function Goals({ lab, goals, relevant, skipped, showsCount = false, hasRoom = false }: Props) {
+export function Goals({
+  lab,
+  goals,
+  relevant,
+  unfolding = relevant,
+  skipped,
+  showsCount = false,
+  hasRoom = false,
+}: Props) {
   const t = useMessages(labMessages);
   const [isExpanded = hasRoom, setExpanded] = useState<boolean>();
   // A question stays while it has the focus, so that the reply to its answer can be read.
   const [inUse, setInUse] = useState<string>();
 
   const pinned = pinnedGoals(goals, relevant, lab);
-  const others = relevant.filter((goal) => !pinned.includes(goal));
+  const others = unfolding.filter((goal) => !pinned.includes(goal));
   const shown = [...pinned, ...others.filter(({ id }) => isExpanded || id === inUse)];
 
   return (

@@ -1,3 +1,4 @@
+import { parts } from 'virtual:labs';
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -233,6 +234,25 @@ test.each<[string, Partial<LabView>, string]>([
   render(<GoalCount lab={labWith([], state)} />);
 
   expect(screen.getByRole('status')).toHaveTextContent(shown);
+});
+
+test('a full count says that a guard is broken', () => {
+  const { rerender } = render(<GoalCount lab={labWith(['built', 'broken'])} />);
+  expect(screen.getByRole('status')).toHaveTextContent('2 of 2 · 1 condition broken');
+
+  rerender(<GoalCount lab={labWith(['built', 'broken', 'safe'])} />);
+  expect(screen.getByRole('status')).toHaveTextContent('2 of 2 · 3/4 pts');
+});
+
+test('slides unfold the goals of all their sections', async () => {
+  const { view } = useSession.getState();
+  onTestFinished(() => useSession.setState({ view }));
+  useSession.setState({ view: { ...view, labs: parts, labId: 'whole-course--lvm--slides' } });
+  await openAt(/Build/);
+  expect(screen.getByText(/It is broken/)).not.toBeVisible();
+
+  await press('More goals');
+  expect(screen.getByText(/It is broken/)).toBeVisible();
 });
 
 test("the test's trials and rules are stated at the end of the text, and no earlier", async () => {

@@ -1,6 +1,7 @@
 import type { LabView } from '../../../../engine/view';
 import { useMessages } from '../../../messages';
 import { PartLinksSlot } from '../../stepped/slots';
+import { usePart } from '../../stepped/use-part';
 import { BUTTONS } from '../buttons';
 import { Goals } from '../Goals';
 import { LabActions } from '../LabActions';
@@ -26,6 +27,7 @@ const NO_STEP = { blocks: [], goals: [] };
 export function StepFooter({ lab, plan: { steps }, open, skipped, onOpen }: Props) {
   const t = useMessages(stepMessages);
   const guessAt = useGuesses();
+  const part = usePart();
 
   const step = steps[open] ?? NO_STEP;
   const isLast = open === steps.length - 1;
@@ -40,6 +42,9 @@ export function StepFooter({ lab, plan: { steps }, open, skipped, onOpen }: Prop
   const relevant = goals.filter((goal) =>
     linked.includes(goal) ? step.goals.some(({ id }) => id === goal.id) && !heldBack.includes(goal) : hasUnlinked,
   );
+  // Going on to the next part needs the goals of all sections, so each that is counted can be looked up.
+  const unfoldsAll = part !== undefined && (part.kind === 'slides' || isLast);
+  const unfolding = unfoldsAll ? goals.filter((goal) => !heldBack.includes(goal)) : relevant;
 
   const skip = () => {
     noteGuess(open, waitsAt, '');
@@ -48,7 +53,7 @@ export function StepFooter({ lab, plan: { steps }, open, skipped, onOpen }: Prop
 
   return (
     <footer className="lab-footer">
-      <Goals lab={lab} goals={goals} relevant={relevant} skipped={skipped} showsCount={isLast} />
+      <Goals lab={lab} goals={goals} relevant={relevant} unfolding={unfolding} skipped={skipped} showsCount={isLast} />
       <div className="lab-actions">
         <PartLinksSlot />
         {isWaiting && <QuestionButton key={`${open} ${waitsAt}`} />}

@@ -1,6 +1,7 @@
 import { useMessages } from '../../../messages';
 import { MenuButton } from '../../../shared/ui/MenuButton';
 import type { MenuItem } from '../../../shared/ui/PopupMenu';
+import { usePart } from '../../stepped/use-part';
 import { stepMessages } from './messages';
 import { OVERVIEW, turnTo, withoutNumber } from './navigation';
 import type { StepState } from './plan';
@@ -20,6 +21,8 @@ interface Props {
 /** A segment for each step. It opens the list of steps. */
 export function StepProgress({ steps, hasOverview, open, furthest, onOpen, extra }: Props) {
   const t = useMessages(stepMessages);
+  // A part shows no segments, and a bare figure would pass for its goals.
+  const isInPart = usePart() !== undefined;
 
   const itemOf = (label: string, at: number, state: StepState = 'reading'): MenuItem => ({
     label,
@@ -45,6 +48,7 @@ export function StepProgress({ steps, hasOverview, open, furthest, onOpen, extra
           <span key={at} data-state={state === 'reading' && at < furthest ? 'read' : state} data-open={at === open} />
         ))}
       </span>
+      {isInPart && `${t.section} `}
       {open + 1}/{steps.length} ▾
     </MenuButton>
   );

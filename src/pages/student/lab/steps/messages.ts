@@ -2,6 +2,7 @@ import type { Catalog } from '../../../../text/translated';
 
 const en = {
   steps: 'All steps',
+  section: 'Section',
   stepsAt: (step: number, of: number) => `All steps (you are at ${step}/${of})`,
   view: 'View',
   overview: 'Overview',
@@ -24,6 +25,7 @@ const en = {
 
 const ko: typeof en = {
   steps: '단계 목록',
+  section: '절',
   stepsAt: (step, of) => `단계 목록(현재 ${step}/${of})`,
   view: '보기',
   overview: '개요',
