@@ -33,7 +33,7 @@ test('a student catches up, passes an exercise, and goes on with the same machin
     await run('host', 'touch mine');
 
     await chooseStep(/Access control lists/);
-    await expect(dialog).toContainText('“My machines before catching up at Access control lists”');
+    await expect(dialog).toContainText('“My machines before catching up at ‘Access control lists’”');
     expect(await accessibilityProblems(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Catch up' }).click();
     await expect(title('Access control lists')).toBeVisible(SLOW);
@@ -99,6 +99,6 @@ test('a student catches up, passes an exercise, and goes on with the same machin
     await expect(page.locator('a[href^="#lab=whole-course"]')).toHaveCount(1);
 
     await page.goto('./#sandbox');
-    await expect(page.getByRole('main')).toContainText('My machines before catching up at Access control lists');
+    await expect(page.getByRole('main')).toContainText('My machines before catching up at ‘Access control lists’');
   });
 });

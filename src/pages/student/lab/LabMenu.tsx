@@ -25,8 +25,14 @@ function pickLab(source: 'zip' | 'folder'): void {
   input.click();
 }
 
+interface Props {
+  readonly courseTitle?: Translated;
+  /** Of the course that the open lab is a part of. */
+  readonly editions?: readonly MenuItem[];
+}
+
 /** The open lab's title, which opens a menu: the catalogue, the mode, unfinished labs and imported ones. */
-export function LabMenu({ courseTitle }: { courseTitle?: Translated }) {
+export function LabMenu({ courseTitle, editions = [] }: Props) {
   const t = useMessages().lab;
   const panelText = useMessages(labMessages);
   const translate = useTranslate();
@@ -73,6 +79,7 @@ export function LabMenu({ courseTitle }: { courseTitle?: Translated }) {
     ];
     return [
       { label: translate(PAGES.catalogue.title), run: () => navigate('#catalogue') },
+      ...editions,
       ...underHeading(panelText.help, help),
       ...underHeading(t.started, unfinished.map(itemOf)),
       ...underHeading(panelText.imported, imported),

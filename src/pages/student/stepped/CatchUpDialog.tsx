@@ -9,7 +9,8 @@ import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
 import { askToGoOn, catchUp } from './actions';
 import { steppedMessages } from './messages';
-import { closeQuestion, useRefusal } from './state';
+import { useRefusal } from './refusal-state';
+import { closeQuestion } from './state';
 import styles from './stepped.module.css';
 import { useIsPassedPart } from './use-part';
 import { useParts } from './use-parts';
@@ -23,7 +24,7 @@ interface Props {
 
 /** Says what a jump to a checkpoint costs and keeps, before it is made. */
 export function CatchUpDialog({ from, to: named, offersStep }: Props) {
-  const { catchUp: t, goOn, kinds, partName } = useMessages(steppedMessages);
+  const { catchUp: t, goOn, kinds, quotedPart } = useMessages(steppedMessages);
   const { cancel } = useMessages().app;
   const translate = useTranslate();
   const [to, setTo] = useState(named);
@@ -36,7 +37,7 @@ export function CatchUpDialog({ from, to: named, offersStep }: Props) {
 
   const mayGoOn = hasOwnMachines && canFollow(from, to) && !wasRefused;
   const isUpToDate = mayGoOn && hasPassed && to.position === from.position + 1;
-  const title = (isUpToDate ? goOn : t).title(partName[to.kind](translate(to.title)));
+  const title = (isUpToDate ? goOn : t).title(quotedPart[to.kind](translate(to.title)));
 
   const name = unusedName(
     inBoth((language) => steppedMessages[language].catchUp.copyName(to.title[language])),

@@ -13,7 +13,7 @@ import styles from './stepped.module.css';
 
 /** Asks before going on ends a program, or replaces later work. */
 export function GoOnDialog({ to, running }: { to: Part; running: readonly PendingWork[] }) {
-  const { goOn: t, partName } = useMessages(steppedMessages);
+  const { goOn: t, quotedPart } = useMessages(steppedMessages);
   const { cancel } = useMessages().app;
   const { uncommitted } = useMessages(pendingMessages);
   const translate = useTranslate();
@@ -25,7 +25,7 @@ export function GoOnDialog({ to, running }: { to: Part; running: readonly Pendin
   };
 
   return (
-    <Dialog title={t.title(partName[to.kind](translate(to.title)))} close={closeQuestion} className={styles.dialog}>
+    <Dialog title={t.title(quotedPart[to.kind](translate(to.title)))} close={closeQuestion} className={styles.dialog}>
       {replacesWork && <p>{t.replaces}</p>}
       {running.length > 0 && (
         <>

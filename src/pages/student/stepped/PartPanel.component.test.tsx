@@ -1,17 +1,20 @@
 import { parts } from 'virtual:labs';
-import { render, screen } from '@testing-library/react';
+import { act, render, renderHook, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { Marks } from '../../../engine/persistence/marks';
 import { partNamed } from '../../../engine/steps/whereabouts';
-import { EMPTY_VIEW, type PublicView } from '../../../engine/view';
+import { EMPTY_VIEW, type LabView, type PublicView } from '../../../engine/view';
 import { asTranslated } from '../../../text/translated';
+import type { HistoryEntry } from '../../../world/history';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
+import { useProgress } from '../course/progress';
 import GoOnButton from './GoOnButton';
 import PartLinks from './PartLinks';
 import PartPanel from './PartPanel';
-import { closeQuestion, closeRefusal } from './state';
+import { closeRefusal } from './refusal-state';
+import { closeQuestion } from './state';
 
 const answers = vi.hoisted(() => new Map<string, unknown>());
 const ask = vi.hoisted(() => vi.fn(async (request: string, _params: unknown) => answers.get(request)));
@@ -59,10 +62,63 @@ test('a refused exercise says what is missing, and offers its checkpoint', async
   show(SLIDES, { [SLIDES]: begun(1) });
   await press('Begin the exercise');
 
-  expect(await screen.findByRole('alert')).toHaveTextContent(/goals of the slides.*The disk is shared/);
+  expect(await screen.findByRole('alert')).toHaveTextContent(/goals of the slides.*To do: The disk is shared/);
   await press('Or begin it at its checkpoint');
   await press('Catch up');
   expect(ask).toHaveBeenLastCalledWith('step.catchUp', expect.objectContaining({ lab: EXERCISE }));
+});
+
+test('a refusal drops each goal of the slides that is met, and ends with the last', async () => {
+  const goals = ['shared', 'fenced'].map(
+    (id) => ({ id, level: 'required', latched: false, text: asTranslated(id) }) as const,
+  );
+  const labWith = (...met: string[]): LabView => ({
+    id: SLIDES,
+    machines: [],
+    goals,
+    verdicts: goals.map(({ id, text }) => ({ goal: id, verdict: met.includes(id) ? 'met' : 'unmet', reason: text })),
+    hints: [],
+    exam: null,
+  });
+  const meet = (...met: string[]) =>
+    act(() => useSession.setState(({ view }) => ({ view: { ...view, lab: labWith(...met) } })));
+  answers.set(
+    'step.goOn',
+    goals.map(({ text }) => ({ kind: 'unfinished', goal: text })),
+  );
+  show(SLIDES, { [SLIDES]: begun(1) }, { lab: labWith() });
+  await press('Begin the exercise');
+  expect(await screen.findByRole('alert')).toHaveTextContent(/shared.*fenced/);
+
+  meet('shared');
+  expect(screen.getByRole('alert')).not.toHaveTextContent('shared');
+  meet('shared', 'fenced');
+  expect(screen.queryByRole('alert')).toBeNull();
+});
+
+test('a refusal that only another attempt can check says when it is out of date', async () => {
+  answers.set('step.goOn', [{ kind: 'down', goal: asTranslated('website') }]);
+  show(SLIDES, { [SLIDES]: begun(1) });
+  await press('Begin the exercise');
+  expect(await screen.findByRole('alert')).not.toHaveTextContent('before your latest commands');
+
+  const typed = { kind: 'command.typed', facts: { line: 'pcs resource enable website' } } as HistoryEntry;
+  act(() => useSession.setState({ history: [typed] }));
+  expect(screen.getByRole('alert')).toHaveTextContent('before your latest commands');
+});
+
+test('the first step names its edition, and it and the title lead to the other', async () => {
+  const edition = renderHook(() => useProgress().edition).result;
+  show('whole-course--machines', {});
+  expect(screen.getByText(/For the slides’ first edition/)).toBeVisible();
+
+  await press('Switch to the 2025 edition');
+  expect(ask).toHaveBeenLastCalledWith('lab.open', expect.objectContaining({ lab: 'whole-course-2025' }));
+  expect(edition.current).toBe(2025);
+
+  await press('The whole course on your own cluster');
+  await userEvent.click(await screen.findByText('2025 edition'));
+  expect(requests().filter((request) => request === 'lab.open')).toHaveLength(2);
 });
 
 test('a running program is named before going on ends it', async () => {
@@ -87,7 +143,7 @@ test('an earlier part says so, and asks before it replaces later work', async ()
 
 test('the list tells how steps were passed, and a later one is opened only by catching up', async () => {
   const marks = { [EXERCISE]: begun(2), 'whole-course--cluster': begun(1, true), acl: begun(0, true) };
-  const taken = asTranslated('My machines before catching up at Access control lists');
+  const taken = asTranslated('My machines before catching up at ‘Access control lists’');
   show(EXERCISE, marks, { hasWork: true, clusters: [{ id: 'cluster:1', name: taken }] });
   await press(/^Steps of the course/);
 
@@ -97,7 +153,7 @@ test('the list tells how steps were passed, and a later one is opened only by ca
 
   await userEvent.click(later);
   expect(screen.getByRole('dialog')).toHaveTextContent(
-    /earn nothing.*“My machines before catching up at Access control lists \(2\)”/,
+    /earn nothing.*“My machines before catching up at ‘Access control lists’ \(2\)”/,
   );
   expect(requests()).toEqual([]);
 

@@ -12,10 +12,13 @@ import { focusColumn } from '../lab/scrolling';
 import { keyOf } from '../path/items';
 import { CatchUpDialog } from './CatchUpDialog';
 import { CourseProgress } from './CourseProgress';
+import { EditionNote } from './EditionNote';
+import { useEditionItems } from './editions';
 import { GoOnDialog } from './GoOnDialog';
 import { steppedMessages } from './messages';
 import { PartReader } from './PartReader';
-import { closeRefusal, useQuestion } from './state';
+import { closeRefusal } from './refusal-state';
+import { useQuestion } from './state';
 import styles from './stepped.module.css';
 import { useParts } from './use-parts';
 
@@ -30,6 +33,7 @@ export default function PartPanel({ part, children }: Props) {
   const t = useMessages(steppedMessages);
   const translate = useTranslate();
   const parts = useParts(part);
+  const editions = useEditionItems(part);
   const question = useQuestion((state) => state.question);
   const [shown, setShown] = useState(part.kind);
 
@@ -51,10 +55,11 @@ export default function PartPanel({ part, children }: Props) {
   return (
     <>
       <header className="lab-header">
-        <LabMenu courseTitle={steppedLabs.find(({ id }) => id === part.of)?.title} />
+        <LabMenu courseTitle={steppedLabs.find(({ id }) => id === part.of)?.title} editions={editions} />
       </header>
       <CourseProgress part={part} />
       <div className={styles.head}>
+        <EditionNote part={part} />
         <EarlierNote part={part} />
         <h2>{translate(part.title)}</h2>
         <fieldset className={styles.tabs} aria-label={t.parts}>
@@ -86,7 +91,7 @@ function EarlierNote({ part }: { part: Part }) {
     <p className={`attempt-note ${styles.earlier}`} role="status">
       {t.earlier}{' '}
       <button type="button" className="quiet-button" onClick={() => void act.openLab(latest.id)}>
-        {t.toLatest(t.partName[latest.kind](translate(latest.title)))}
+        {t.toLatest(t.quotedPart[latest.kind](translate(latest.title)))}
       </button>
     </p>
   );

@@ -6,7 +6,8 @@ import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { latestView } from '../../shared/state/session';
 import { forgetPlaces } from '../lab/steps/place';
-import { ask, closeQuestion, closeRefusal, useRefusal } from './state';
+import { closeRefusal, useRefusal } from './refusal-state';
+import { ask, closeQuestion } from './state';
 
 const readFromTop = ({ id }: Part) => forgetPlaces((lab) => lab === id);
 
