@@ -31,6 +31,10 @@ hints:
     nudge: {ko: pcs resource config를 봅니다., en: Look at pcs resource config.}
     diagnosis: {ko: ip 값이 다릅니다., en: It has another ip.}
     command: {machine: node1, type: 'pcs resource update resource(IPaddr2) ip=192.168.90.{{host}} --wait'}
+  - goal: power
+    nudge: {ko: pcs constraint를 봅니다., en: Look at pcs constraint.}
+    diagnosis: {ko: 다른 노드에서도 주소를 실행할 수 있어야 합니다., en: Another node must be allowed to run the address.}
+    command: {machine: node1, type: pcs constraint --full}
 
 # A last trial looks for weaknesses that the start lacks. List those that students may leave under `tolerated`.
 exam:

@@ -32,6 +32,10 @@ hints:
       ko: 정적 호스트 이름을 바꾸어야 합니다.
       en: It is the static host name that has to change.
     command: {machine: node1, type: hostnamectl set-hostname web1}
+  - goal: reboot
+    nudge: {ko: /etc/hostname을 봅니다., en: Look at /etc/hostname.}
+    diagnosis: {ko: 머신은 이 파일에 적힌 이름으로 부팅합니다., en: A machine boots with the name in this file.}
+    command: {machine: node1, type: cat /etc/hostname}
 
 exam:
   - id: reboot
