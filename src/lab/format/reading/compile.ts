@@ -158,7 +158,8 @@ export class Compiler {
   /** A hint for several ids becomes one for each. */
   #hints({ hints = [] }: LabFile, ids: readonly string[]): HintLadder[] {
     return hints.flatMap(({ goal: named, ...hint }, at) => {
-      const goals = [named].flat();
+      // Tolerating every weakness takes that trial away, and must not make the lab unreadable.
+      const goals = [named].flat().filter((goal) => goal !== 'weaknesses' || ids.includes(goal));
       for (const goal of goals) if (!ids.includes(goal)) this.#note(['hints', at, 'goal'], unknown('goal', goal, ids));
       if (!hint.command === !hint.do) this.#note(['hints', at], FIELDS.oneOf(['command', 'do']));
 
