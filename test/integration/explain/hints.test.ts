@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { causeOfResult } from '../../../src/engine/class/explain-result';
 import { handIn } from '../../../src/engine/class/hand-in';
 import { publicViewOf } from '../../../src/engine/feeds/public-view';
@@ -53,10 +53,14 @@ test('a search can be cancelled, and asked for again', async ({ onTestFinished }
   const shown = () => publicViewOf(engine).lab?.hints ?? [];
   await type('node4', 'adduser -G haclient cluster-monitr\r');
 
-  const asked = showHint(engine, null, 1);
-  await expect.poll(() => shown()[1]?.progress, { interval: 1, timeout: 60_000 }).toBeDefined();
-  engine.explainer?.cancel();
-  expect((await asked)?.step).toBe(0);
+  // The search is too quick to be caught by polling, so it is cancelled where it pauses.
+  const pause = vi.spyOn(engine.options.wallClock, 'yieldToEventLoop').mockImplementation(async () => {
+    if (shown()[1]?.progress) engine.explainer?.cancel();
+  });
+  const cancelled = await showHint(engine, null, 1);
+  pause.mockRestore();
+
+  expect(cancelled?.step).toBe(0);
   expect(shown()).toHaveLength(1);
   expect((await showHint(engine, null, 1))?.lines).toMatchObject([{ word: 'cluster-monitr' }]);
 });
