@@ -16,7 +16,7 @@ const VOCABULARY = new Set(
   drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd host_list crm_resource
   algorithm password echo pcs nmcli ipv4.addresses id for do done stop iscsiadm connection.autoconnect
   iSCSITarget iSCSILogicalUnit allowed_initiators Promoted promote m o virsh create config true quorum logfile
-  op devices user /etc/corosync/corosync.conf
+  op devices user /etc/corosync/corosync.conf apache httpd mysql booth-site ticket linbit drbd drbdadm fstype cat f address host
   grep su psql sleep systemctl pg_isready pg_ctl pg_reload_conf synchronous_commit rep_mode sync SELECT INSERT INTO VALUES FROM Atc c D U`.split(
     /\s+/,
   ),
