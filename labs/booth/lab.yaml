@@ -361,7 +361,7 @@ hints:
   - goal: arbitrator-lost
     nudge: {ko: 중재자가 없으면 누가 티켓 갱신에 동의합니까?, en: Who agrees to renew the ticket without the arbitrator?}
     diagnosis:
-      ko: 두 사이트의 booth가 서로 통신해야 셋 가운데 과반이 됩니다.
+      ko: 두 사이트의 booth가 서로 통신해야 셋 가운데 둘이 모여 쿼럼을 얻습니다.
       en: The two sites are a majority only if their booth daemons reach each other.
     command: {machine: node1, type: booth peers}
   - goal: [first-nodes, second-nodes]

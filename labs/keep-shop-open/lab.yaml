@@ -254,7 +254,7 @@ hints:
   - goal: [web-crash, web-hang, db-crash]
     when: property('maintenance-mode') == 'true'
     nudge: {ko: pcs status의 리소스 옆에 무엇이 적혀 있습니까?, en: What does pcs status say beside the resources?}
-    diagnosis: {ko: 유지 보수 모드에서는 클러스터가 아무것도 감시하거나 재시작하지 않습니다., en: 'In maintenance mode, the cluster neither watches nor restarts anything.'}
+    diagnosis: {ko: 유지보수 모드에서는 클러스터가 아무것도 감시하거나 재시작하지 않습니다., en: 'In maintenance mode, the cluster neither watches nor restarts anything.'}
     command: {machine: node1, type: pcs property set maintenance-mode=false}
   - goal: web-crash
     nudge: &replay {ko: 타일을 눌러 장애를 다시 봅니다. 어디서부터 잘못됩니까?, en: Press the tile to watch it again. What goes wrong first?}

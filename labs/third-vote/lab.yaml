@@ -139,7 +139,7 @@ hints:
   - goal: cut
     nudge: {ko: 두 노드가 끊기면 세 번째 표는 어느 쪽으로 갑니까?, en: Which side gets the third vote after a split?}
     diagnosis:
-      ko: 두 노드 모두 쿼럼 장치에 연결되어 있어야 어느 쪽이든 과반이 될 수 있습니다.
+      ko: 두 노드 모두 쿼럼 장치에 연결되어 있어야 어느 쪽이든 쿼럼을 얻을 수 있습니다.
       en: Either can be the majority only if both are connected to the quorum device.
     command: {machine: qdevice, type: pcs qdevice status net}
   - goal: device-reboots
