@@ -774,8 +774,15 @@ steps:
             - holds: size(resources('controld|lvmlockd') + resources('Filesystem fstype=gfs2')) == 0
               otherwise: *left-over
             - each: *members
-              holds: "!('dlm' in machines.$node.packages) && !has(lvm('$node').vgs.vg_gfs2)"
-              otherwise: {ko: $node에 아직 dlm이나 vg_gfs2가 있습니다., en: $node still has dlm or vg_gfs2.}
+              holds: "!('dlm' in machines.$node.packages)"
+              otherwise: {ko: $node에 아직 dlm이 설치되어 있습니다., en: dlm is still installed on $node.}
+            - holds: "!('vg_gfs2' in servedGroups('node4'))"
+              otherwise:
+                ko: node4가 제공하는 공유 디스크에 아직 vg_gfs2가 있습니다. node4도 되돌리거나 그 디스크를 지우십시오.
+                en: vg_gfs2 is still on a shared disk, which node4 holds. Roll back node4 too, or wipe that disk.
+            - each: *members
+              holds: "!has(lvm('$node').vgs.vg_gfs2)"
+              otherwise: {ko: $node에 아직 vg_gfs2가 있습니다., en: $node still has vg_gfs2.}
       hints:
         - *base-hint
         - goal: built
@@ -1235,14 +1242,16 @@ steps:
             - each: *members
               running: {resource: systemd:haproxy, on: $node}
         - id: reset
-          text: {ko: 클러스터와 서비스가 없고 공유 디스크가 비어 있습니다., en: 'No cluster or service is left, and the shared disks are empty.'}
+          text: {ko: 클러스터와 서비스가 없고 공유 디스크 sdb와 sdc가 비어 있습니다., en: 'No cluster or service is left, and the shared disks sdb and sdc are empty.'}
           checks:
             - *running
             - *no-cluster
             - *no-servers
             - each: *members
               holds: "['/dev/sdb', '/dev/sdc'].all(disk, disk in lvm('$node').unused)"
-              otherwise: {ko: $node에서 sdb나 sdc가 없거나 비어 있지 않습니다., en: 'On $node, sdb or sdc is missing, or not empty.'}
+              otherwise:
+                ko: $node에서 sdb나 sdc가 없거나 비어 있지 않습니다. 그 내용은 node4에 있으므로 node4도 되돌려야 합니다.
+                en: On $node, sdb or sdc is missing, or not empty. node4 holds their contents, so it must be rolled back too.
       hints:
         - goal: built
           nudge:

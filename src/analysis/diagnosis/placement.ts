@@ -15,6 +15,7 @@ import {
 } from '../causes/catalog';
 import { type Cluster, type ClusterNode, machineOfNode, shortName } from '../facts/clusters';
 import { findResources, select } from '../facts/primitives';
+import { isTestBan } from '../facts/test-ban';
 import { bansAmong } from '../review/cib/allowed-nodes';
 import { type Cause, type CauseKind, causeOn, type Description, on } from './cause';
 
@@ -101,7 +102,7 @@ function* nodeCauses({ cluster, result, id, isMove }: Question, { node, obstacle
         ko: `${id} 리소스에 필요한 티켓이 이 사이트에 부여되지 않았습니다.`,
         en: `${id} needs a ticket that this site doesn't have.`,
       });
-    if (!from || (kind !== 'location' && kind !== 'colocation')) continue;
+    if (!from || isTestBan(from) || (kind !== 'location' && kind !== 'colocation')) continue;
     // Any other ban may be part of the design.
     const isMistake = isMove || MANUAL_CONSTRAINT.test(from);
     // A positive colocation only passes on that another resource isn't there.

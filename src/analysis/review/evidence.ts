@@ -70,6 +70,7 @@ export const EVIDENCE: Readonly<Record<RuleId, string>> = {
   'firewall-not-permanent': 'firewall-cmd --permanent --list-all',
   'port-closed': 'firewall-cmd --list-all',
   'address-not-permanent': 'ip -br address; nmcli connection show',
+  'address-conflict': 'pcs resource config',
   'mount-at-boot': 'cat /etc/fstab',
   'volume-autoactivation': 'vgs --foreign -o+autoactivation',
   'no-system-id': 'lvm systemid',

@@ -33,11 +33,16 @@ export function reviewCluster(world: World): Review {
   return { rules: sites.length > 0 ? RULE_IDS : san.rules, findings: [...findings, ...san.findings] };
 }
 
+/** Failures and offline nodes follow from an address conflict, and a goal shows only the first finding. */
+const conflictsFirst = (a: ReviewFinding, b: ReviewFinding) =>
+  Number(b.rule === 'address-conflict') - Number(a.rule === 'address-conflict');
+
 function reviewSite(site: Site): ReviewFinding[] {
   const dlm = { 'dlm-fencing-off': { ...CIB_RULES['dlm-fencing-off'], check: dlmFileObservations } };
   const node = site.members.find(({ pacemaker }) => pacemaker)?.name;
   return [applyRules(CIB_RULES, site.configuration, node), applyRules({ ...dlm, ...NODE_RULES }, site, node)]
     .flatMap(({ findings }) => findings)
+    .toSorted(conflictsFirst)
     .map(({ machines, ...finding }) => ({
       ...withNativeCommands(site.world, finding),
       ...(machines && { machines: machines.map((name) => machineOfNode(site.world, name)?.name ?? name) }),

@@ -69,6 +69,7 @@ const NODE_RULE_IDS = [
   'firewall-not-permanent',
   'port-closed',
   'address-not-permanent',
+  'address-conflict',
   'export-admits-no-client',
   'mount-at-boot',
   'volume-autoactivation',

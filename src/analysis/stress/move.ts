@@ -4,6 +4,7 @@ import { isReplicationSettling } from '../../agents/ocf/pgsql/settling';
 import { isSpareStandby } from '../../agents/ocf/pgsql/spare';
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
+import { TEST_BAN } from '../facts/test-ban';
 import { failedCalls, failedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
 import type { Fork } from './fork';
@@ -13,8 +14,6 @@ import type { Skip } from './skip';
 import { SLOW_START_S } from './slow-start-delay';
 
 type Step = () => Promise<void>;
-
-const BAN = 'stress-test';
 
 export async function move(fork: Fork, id: string, machine: string, meanwhile?: Step): Promise<Skip | null> {
   const service = fork.expected.find((each) => each.id === id);
@@ -66,8 +65,8 @@ async function banElsewhere({ sandbox, baseline }: Fork, { id, kind }: Service, 
     ? nodes.find(({ cluster, isRemote }) => cluster === target.cluster && !isRemote)
     : target;
   const role = kind === 'promotable' ? ' role="Promoted"' : '';
-  const ban = `<rsc_location id="${BAN}" rsc="${id}"><rule id="${BAN}-rule" score="-INFINITY"${role}>
-<expression id="${BAN}-node" attribute="#uname" operation="ne" value="${target?.name}"/></rule></rsc_location>`;
+  const ban = `<rsc_location id="${TEST_BAN}" rsc="${id}"><rule id="${TEST_BAN}-rule" score="-INFINITY"${role}>
+<expression id="${TEST_BAN}-node" attribute="#uname" operation="ne" value="${target?.name}"/></rule></rsc_location>`;
   const run = async (command: string) =>
     (await sandbox.command(voter?.machine ?? machine, command, { stdin: ban, limit: 60_000 })).status === 0;
   return (await run('cibadmin --create --scope constraints --xml-pipe')) || run('cibadmin --replace --xml-pipe');
@@ -75,5 +74,5 @@ async function banElsewhere({ sandbox, baseline }: Fork, { id, kind }: Service, 
 
 /** Removes the constraint by which `force` holds a service on a machine. */
 export async function liftBan({ sandbox }: Fork, machine: string): Promise<void> {
-  await sandbox.type({ machine, command: `cibadmin --delete --xml-text '<rsc_location id="${BAN}"/>'` });
+  await sandbox.type({ machine, command: `cibadmin --delete --xml-text '<rsc_location id="${TEST_BAN}"/>'` });
 }

@@ -4,6 +4,7 @@ import { Exit } from '../../pacemaker/scheduler/model/history';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { ScoreTerm } from '../../pacemaker/scheduler/placement/terms';
 import { inMaintenance, inStandby, MANUAL_CONSTRAINT, unmanaged } from '../causes/catalog';
+import { isTestBan } from '../facts/test-ban';
 import type { WhyMessages } from './messages';
 
 /** A suggested fix: a command to type, or another resource to inspect. */
@@ -119,6 +120,7 @@ export function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyM
       return clause.noNode(exclusionList(explanation, why.ruledOut, t));
     case 'banned':
       if (why.term.kind === 'ticket') return clause.ticket(why.term.from ?? '');
+      if (isTestBan(why.term.from)) return clause.movedByTest;
       return why.term.kind === 'location' && why.term.from !== null
         ? clause.banned(why.term.from)
         : clause.bannedBy(t.term[why.term.kind](why.term.from ?? '', why.term.other ?? ''));
@@ -186,6 +188,7 @@ function termClause(explanation: ResourceExplanation, term: ScoreTerm, rival: st
   const mandatory = Math.abs(term.value) >= INFINITY;
   switch (term.kind) {
     case 'location':
+      if (isTestBan(from)) return clause.movedByTest;
       if (term.value > 0) return clause.prefers(from, value);
       return mandatory ? clause.bans(from, node) : clause.disfavours(from, node, value);
     case 'stickiness':
@@ -226,7 +229,7 @@ export function exclusionText(
   if (obstacle) return out[obstacle](name);
   switch (term?.kind) {
     case 'location':
-      return out.constraint(name, term.from ?? '');
+      return isTestBan(term.from) ? out.test(name) : out.constraint(name, term.from ?? '');
     case 'failures':
     case 'failed-operation':
       return out.failures(name);
@@ -317,6 +320,7 @@ function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTer
   const { remedy } = t;
   const ban = constraints.find(({ id }) => id === term.from);
   const banned = ban?.kind === 'location' ? ban.resource : outcome.about;
+  if (isTestBan(term.from)) return null;
   if (isManualBan(term)) return run(remedy.clear, `pcs resource clear ${banned}`);
   if (term.kind === 'location' && term.from !== null)
     return run(remedy.removeConstraint, `pcs constraint delete ${term.from}`);

@@ -4,47 +4,11 @@
  */
 import { AUTHKEY } from '../../corosync/authkey';
 import { COROSYNC_CONF } from '../../corosync/config';
-import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
-import { bytesOf, textOf } from '../../machine/bytes';
 import { exists, readFileIfThere } from '../../machine/files';
-import { CodecError, isPackedBy, unpackWith } from '../../programs/text/archive/codec';
-import { CODECS } from '../../programs/text/archive/tarball';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-
-/** A shorter key or serial number was chosen by the student, and may be anywhere by chance. */
-const SHORTEST_MARK = 32;
-/** Enough for any codec's magic number. */
-const HEAD = 8;
-
-function unpacked(text: string): string {
-  const head = bytesOf(text.slice(0, HEAD));
-  const codec = CODECS.find((each) => isPackedBy(each, head));
-  try {
-    return codec ? textOf(unpackWith(codec, bytesOf(text))) : text;
-  } catch (error) {
-    if (!(error instanceof CodecError)) throw error;
-    return text;
-  }
-}
-
-/** All that a world holds, with its snapshots, disk images and compressed backups. */
-const textsIn = weakMemoize((world: World): string[] => {
-  // A set's iteration also visits what is added meanwhile.
-  const values = new Set<unknown>([world]);
-  for (const value of values)
-    if (typeof value === 'object' && value !== null) for (const each of Object.values(value)) values.add(each);
-
-  return [...values].flatMap((value) =>
-    typeof value === 'string' && value.length >= SHORTEST_MARK ? unpacked(value) : [],
-  );
-});
-
-const isAnywhereIn = weakMemoizeBy(
-  (world: World, mark: string) => mark.length >= SHORTEST_MARK && textsIn(world).some((text) => text.includes(mark)),
-  (mark) => mark,
-);
+import { isAnywhereIn } from './traces';
 
 interface Thing {
   /** What tells each of a machine's present ones from all others. */

@@ -6,6 +6,7 @@ import { lvmFacts } from '../../analysis/facts/lvm';
 import { includesAll, isSame } from '../../analysis/facts/meaning';
 import { mayLease } from '../../analysis/facts/network';
 import { machineRunning, selectedResources } from '../../analysis/facts/selected-resources';
+import { servedGroups } from '../../analysis/facts/served-groups';
 import { entryOf } from '../../kernel/records';
 import { checkPassword, findGroup, findUser, groupsOf } from '../../machine/accounts';
 import { isSynchronized } from '../../machine/daemons';
@@ -80,6 +81,10 @@ export function functions(present: () => World | null) {
     celFunc('fenceDevices', [STRING], CelScalar.DYN, (machine) =>
       celInput(fenceDevicesOf(present() as World, machine)),
     ),
+    celFunc('servedGroups', [STRING], CelScalar.DYN, (machine) => {
+      const target = entryOf(present()?.machines, machine);
+      return celInput(target ? servedGroups(present() as World, target) : []);
+    }),
     celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
       const world = present();
       const machine = entryOf(world?.machines, name);
@@ -176,6 +181,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   fenceLevels: 'fenceLevels(machine)',
   fenceDevices: 'fenceDevices(machine)',
   lvm: 'lvm(machine)',
+  servedGroups: 'servedGroups(machine)',
   resolves: 'resolves(machine, name, address)',
   allows: 'allows(machine, source, port)',
   mayLease: 'mayLease(network, address)',

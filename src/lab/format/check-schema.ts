@@ -136,6 +136,24 @@ export const behaviour = z.strictObject({
     en: "The service that a resource belongs to works for its clients, as the topology's client sees it.",
     ko: '리소스가 속한 서비스가 클라이언트 입장에서 동작합니다. 구성도의 클라이언트와 같은 기준입니다.',
   }),
+  notReused: optional(
+    z.strictObject({
+      groups: optional(list(z.string()), {
+        en: 'Volume groups, with their volumes.',
+        ko: '볼륨 그룹과 그 볼륨입니다.',
+      }),
+      directories: optional(list(z.string()), {
+        en: 'The file systems on these mount points.',
+        ko: '이 마운트 지점에 있는 파일 시스템입니다.',
+      }),
+      mirror: optional(z.boolean(), { en: 'The DRBD mirror that was brought up.', ko: '새로 올린 DRBD 미러입니다.' }),
+      addressOf: optional(resource, { en: "This server's virtual IP.", ko: '이 서버의 가상 IP입니다.' }),
+    }),
+    {
+      en: "None of these is from before the lab, unless it was in the same place at the start. A step adds it to its exercise's goals by itself.",
+      ko: '실습 전에 만든 것을 가져다 쓰지 않습니다. 시작할 때부터 같은 자리에 있던 것은 예외입니다. 단계의 연습 목표에는 자동으로 추가됩니다.',
+    },
+  ),
   stillWorks: optional(
     z.strictObject({
       except: optional(list(resource), { en: 'The services that may end.', ko: '없어져도 되는 서비스입니다.' }),

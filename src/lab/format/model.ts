@@ -25,7 +25,11 @@ import type { Values } from './variables';
 import type { WeaknessId } from './weakness-ids';
 
 /** A check of what the cluster does. Exactly one check is set. */
-export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives' | 'brokenBy' | 'unharmed' | 'stillWorks'> & {
+export type Behaviour = Omit<
+  BehaviourFile,
+  'servedAt' | 'survives' | 'brokenBy' | 'unharmed' | 'stillWorks' | 'notReused'
+> & {
+  readonly notReused?: BehaviourFile['notReused'] & { readonly lab: () => Lab };
   readonly unharmed?: BehaviourFile['unharmed'] & { readonly lab: () => Lab };
   readonly brokenBy?: Extract<BehaviourFile['brokenBy'], { faults: unknown }> & { readonly lab: () => Lab };
   readonly stillWorks?: BehaviourFile['stillWorks'] & { readonly lab: () => Lab };

@@ -38,6 +38,7 @@ export async function behaviourFailure(
 ): Promise<Failure | null> {
   if (behaviour.works) return works(behaviour.works, world, earlier);
   if (behaviour.stillWorks) return (await import('./still-works')).earlierServiceFailure(behaviour.stillWorks, world);
+  if (behaviour.notReused) return (await import('./reuse')).reuseFailure(behaviour.notReused, world);
   if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world, pause);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);

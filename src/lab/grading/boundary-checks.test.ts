@@ -37,10 +37,10 @@ const server = await typed(pair, 'dnf -y install nfs-utils && mkdir /srv/share &
 test.each([
   ['/srv/share 192.168.90.0/255.255.255.0(rw)', PASSES],
   ['/srv/share 192.168.90.0/25(rw) 192.168.90.128/25(rw)', PASSES],
-  ['/srv/share 192.168.90.0/25(rw)', /not exported to 192.168.90.254/],
+  ['/srv/share 192.168.90.0/25(rw)', /not exported to all of .* For example, 192.168.90.254/],
   [`/srv/share ${NETWORK}(rw) 192.168.90.77(ro)`, /read-only for 192.168.90.77/],
-  ['/srv/share *(rw)', /is outside/],
-  [`/srv/share ${NETWORK}(rw)\n/srv 10.1.2.3(ro)`, /srv is also exported to 10.1.2.3/],
+  ['/srv/share *(rw)', /exported to \*, which admits clients outside/],
+  [`/srv/share ${NETWORK}(rw)\n/srv 10.1.2.3(ro)`, /srv is exported to 10.1.2.3, which/],
   [`/srv ${NETWORK}(rw)`, /doesn't export/],
 ])('exports judges %j', async (table, reason) => {
   const world = await typed(server, `echo '${table}' > /etc/exports && exportfs -r`);

@@ -33,11 +33,16 @@ export async function failureOf(
   earlier: readonly World[] = [],
   pause?: Pause,
 ): Promise<Failure | null> {
-  const { predicate, invariant, probe, behaviour, otherwise } = check;
+  const { expression, predicate, invariant, probe, behaviour, otherwise } = check;
   const stated = { reason: otherwise ?? { ko: '', en: '' } };
   const breach = invariant !== undefined && breachOf(invariant, world);
   if (breach) return { reason: joined(stated.reason, breach), isLasting: true };
-  if (predicate) return holds(predicate, worldFacts(world), world) ? null : stated;
+  if (predicate) {
+    if (holds(predicate, worldFacts(world), world)) return null;
+    const unseen =
+      expression?.includes('lvm(') && (await import('./unseen-group')).unseenGroupReason(expression, world);
+    return unseen ? { reason: unseen } : stated;
+  }
   try {
     const start = check.flushesFirst ? await flushed(world) : world;
     if (check.after) return await failureAfter(check.after, start, pause);

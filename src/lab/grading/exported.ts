@@ -31,7 +31,10 @@ function wrongGrant({ to, writable }: Share, path: string, server: Machine, worl
   for (const address of inside) {
     const grant = exportsFor(world, server, address).find((entry) => entry.path === path);
     if (!grant)
-      return { ko: `${path} 디렉터리를 ${address}에 내보내지 않습니다.`, en: `${path} is not exported to ${address}.` };
+      return {
+        ko: `${path} 디렉터리를 ${to} 전체에 내보내지는 않습니다. 예를 들어 ${address} 주소가 빠져 있습니다.`,
+        en: `${path} is not exported to all of ${to}. For example, ${address} is left out.`,
+      };
 
     if (writable === true && !hasSwitch(grant, 'rw'))
       return { ko: `${address}에는 ${path} 공유가 읽기 전용입니다.`, en: `${path} is read-only for ${address}.` };
@@ -46,8 +49,8 @@ function wrongGrant({ to, writable }: Share, path: string, server: Machine, worl
     );
     if (grant)
       return {
-        ko: `${grant.path} 디렉터리를 ${to} 밖의 ${address}에도 내보냅니다.`,
-        en: `${grant.path} is also exported to ${address}, which is outside ${to}.`,
+        ko: `${grant.path} 디렉터리를 내보내는 대상(${grant.client || '*'})에 ${to} 밖의 클라이언트도 포함됩니다.`,
+        en: `${grant.path} is exported to ${grant.client || '*'}, which admits clients outside ${to}.`,
       };
   }
   return null;

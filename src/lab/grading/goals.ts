@@ -176,7 +176,7 @@ export function latchedGoalsMet(lab: Lab, world: World): string[] {
 }
 
 const isQuick = ({ behaviour }: Check) =>
-  !behaviour || Boolean(behaviour.servedAt ?? behaviour.running ?? behaviour.state);
+  !behaviour || Boolean(behaviour.servedAt ?? behaviour.running ?? behaviour.state ?? behaviour.notReused);
 
 /** Like `latchedGoalsMet`, but also runs the probes of goals whose expressions hold. Trials are too slow for every second. */
 export async function probeLatchedGoals(lab: Lab, world: World): Promise<string[]> {

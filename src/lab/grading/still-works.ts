@@ -1,7 +1,9 @@
 /** The check `stillWorks` and its trial: clients still get what they got when the lab began. */
+
 import { lvmFacts } from '../../analysis/facts/lvm';
 import { findResources } from '../../analysis/facts/primitives';
 import { worldFacts } from '../../analysis/facts/world-facts';
+import { addressClashes } from '../../analysis/judge/address-clashes';
 import { problemText } from '../../analysis/judge/messages';
 import { type Observation, observe, type ServiceState } from '../../analysis/judge/observe';
 import { ask } from '../../analysis/judge/request';
@@ -110,12 +112,18 @@ function complaintAbout(earlier: ServiceState, then: Observation, now: Observati
   const state = now.services.find((each) => each.service.id === service.id);
   if (!state) return MESSAGES.gone;
 
-  return (
-    lostPart(service, state.service) ??
-    complaintOf(state) ??
-    lostVolume(volumesOf(earlier, then.world), volumesOf(state, now.world)) ??
-    lostAnswer(service, then, now)
-  );
+  const clashes = addressClashes(now.world);
+  const own = clashes.find(({ address }) => addressesOf(state.service).includes(address));
+  const changed = own?.text ?? lostPart(service, state.service);
+  if (changed) return changed;
+
+  const taken = clashes.find(({ owner }) => owner)?.text;
+  const lost = lostVolume(volumesOf(earlier, then.world), volumesOf(state, now.world));
+  // A node that has lost its target's address can't read its disks, which says nothing about what is on them.
+  if (taken && lost) return taken;
+
+  const complaint = complaintOf(state) ?? lost ?? lostAnswer(service, then, now);
+  return complaint && taken ? joined(complaint, taken) : complaint;
 }
 
 /** The start, once it has settled, and those of its services that the check is about. */

@@ -9,6 +9,7 @@ import type { LabFile } from '../format/schema';
 import { guardHintsOf, guardsOf } from './guards';
 import { STEPS } from './messages';
 import type { Part } from './outline';
+import { withOwnWork } from './own-work';
 import type { ExerciseFile, StepFile } from './schema';
 import { readSteppedLab, type SteppedLab } from './stepped-lab';
 import { type TakenLab, takeLab } from './taken-lab';
@@ -69,7 +70,7 @@ function exerciseFields(exercise: ExerciseFile, taken: Partial<LabFile>, machine
   return {
     ...taken,
     ...own,
-    goals: [...merged(taken.goals, own.goals), ...guardsOf(exercise)],
+    goals: [...merged(taken.goals, own.goals).map(withOwnWork), ...guardsOf(exercise)],
     // A lab with any hint must have one for every goal, so the guards get theirs only beside others.
     hints: hints.length > 0 ? [...hints, ...guardHintsOf(exercise, own.machines ?? taken.machines ?? machines)] : [],
     exam: merged(taken.exam, own.exam),

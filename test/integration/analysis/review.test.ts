@@ -96,6 +96,7 @@ const WEAK: Record<NodeRuleId | SanRuleId | 'dlm-fencing-off', [machines: string
   'firewall-not-permanent': ['node4', 'san', 'node4# firewall-cmd --permanent --remove-service=iscsi-target'],
   'port-closed': ['node2,node3', 'trio', 'node2,node3# firewall-cmd --remove-service=http'],
   'address-not-permanent': ['node2', 'trio', 'node2# nmcli connection modify eth1 connection.autoconnect no'],
+  'address-conflict': ['', 'trio', 'node1# pcs resource create second IPaddr2 ip=192.168.90.140 --wait'],
   'export-admits-no-client': [
     '',
     'nfs',
@@ -151,6 +152,7 @@ const HARMLESS: Change[] = [
   ['gfs2', 'node1# mkdir -p /etc/dlm; echo "#enable_fencing=0" > /etc/dlm/dlm.conf'],
   ['trio', `node2# sed -i 's/^logging {/logging {\\n debug: on/' ${CONF}`],
   ['trio', 'node1# pcs cluster disable --all'],
+  ['trio', 'node1# pcs resource create second IPaddr2 ip=192.168.90.120 --disabled'],
   ['trio', 'node1# firewall-cmd --add-port=8080/tcp'],
   ['trio', 'node2# systemctl disable --now firewalld'],
   ['trio', 'node2# firewall-cmd --permanent --remove-service=http; firewall-cmd --permanent --add-port=80/tcp'],

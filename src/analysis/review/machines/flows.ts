@@ -84,7 +84,10 @@ function clientFlows(site: Site, server: Primitive): Flow[] {
   );
 }
 
-export const flowsOf = weakMemoize((site: Site): Flow[] => [
-  ...site.members.flatMap((machine) => memberFlows(site, machine)),
-  ...site.configuration.services.flatMap((server) => clientFlows(site, server)),
-]);
+/** One to an address that a virtual IP has taken from a machine ends at the wrong one, whose firewall is not to blame. */
+export const flowsOf = weakMemoize((site: Site): Flow[] =>
+  [
+    ...site.members.flatMap((machine) => memberFlows(site, machine)),
+    ...site.configuration.services.flatMap((server) => clientFlows(site, server)),
+  ].filter(({ packet }) => !site.clashes.some(({ address, owner }) => owner && address === packet.destination)),
+);

@@ -119,6 +119,19 @@ export const NETWORK_RULES = {
       });
     },
   },
+  'address-conflict': {
+    reason: {
+      ko: '한 주소를 두 곳에서 쓰면 연결이 엉뚱한 머신으로 가고, 한쪽을 중지할 때 다른 쪽도 주소를 잃을 수 있습니다.',
+      en: 'With one address in two places, connections reach the wrong machine, and stopping one can take it from the other.',
+    },
+    source: 'RFC 5227, IPv4 Address Conflict Detection',
+    cure: {
+      ko: '`pcs resource update ID ip=ADDRESS` 명령으로 아무도 쓰지 않는 주소를 지정합니다.',
+      en: 'Give the resource a free address with `pcs resource update ID ip=ADDRESS`.',
+    },
+    check: ({ clashes }) =>
+      clashes.map(({ address, resources, text }) => ({ subject: address, resources: [...resources], ...text })),
+  },
   'export-admits-no-client': {
     reason: {
       ko: '리소스는 정상으로 보이지만 클라이언트의 마운트가 거부됩니다.',

@@ -3,6 +3,7 @@ import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { type Cluster, machineOfNode } from '../../facts/clusters';
 import { unitFacts } from '../../facts/units';
+import { type AddressClash, clashesIn } from '../../judge/address-clashes';
 import { allowedNodes } from '../cib/allowed-nodes';
 import { type Configuration, readConfiguration } from '../cib/configuration';
 
@@ -12,12 +13,13 @@ export interface Site {
   readonly configuration: Configuration;
   /** The machines of the full members, as far as they run. */
   readonly members: readonly Machine[];
+  readonly clashes: readonly AddressClash[];
   /** Those of the members that a resource is allowed on. */
   hostsOf(primitive: Primitive): Machine[];
 }
 
-export function siteOf(world: World, { cib }: Cluster): Site {
-  const configuration = readConfiguration(cib, world.epoch + world.now);
+export function siteOf(world: World, cluster: Cluster): Site {
+  const configuration = readConfiguration(cluster.cib, world.epoch + world.now);
   const machinesOf = (nodes: readonly Node[]) =>
     nodes.flatMap(({ name, kind }) => {
       const machine = kind === 'cluster' ? machineOfNode(world, name) : undefined;
@@ -27,6 +29,7 @@ export function siteOf(world: World, { cib }: Cluster): Site {
     world,
     configuration,
     members: machinesOf(configuration.members),
+    clashes: clashesIn(world, cluster),
     hostsOf: (primitive) => machinesOf(allowedNodes(configuration, primitive)),
   };
 }

@@ -26,6 +26,7 @@ const BEHAVIOURS = Object.keys({
   running: true,
   works: true,
   stillWorks: true,
+  notReused: true,
   mayRun: true,
   takesOver: true,
   servedAt: true,
@@ -303,7 +304,9 @@ export class Compiler {
     const broken = puzzle && { brokenBy: { ...puzzle, lab: this.lab } };
     const unharmed = check.unharmed && { unharmed: { ...check.unharmed, lab: this.lab } };
     const stillWorks = check.stillWorks && { stillWorks: { ...check.stillWorks, lab: this.lab } };
-    const behaviour = served ?? survived ?? broken ?? unharmed ?? stillWorks ?? (name ? { [name]: check[name] } : null);
+    const notReused = check.notReused && { notReused: { ...check.notReused, lab: this.lab } };
+    const behaviour =
+      served ?? survived ?? broken ?? unharmed ?? stillWorks ?? notReused ?? (name ? { [name]: check[name] } : null);
     return {
       path,
       expression: holds ?? answer ?? null,

@@ -78,6 +78,7 @@ const RULE_OF: Readonly<Record<WeaknessId, TestRule>> = {
   'daemon-not-enabled': 'everywhere',
   'firewall-not-permanent': 'everywhere',
   'address-not-permanent': 'everywhere',
+  'address-conflict': 'everywhere',
   'export-lacks-rw': 'everywhere',
   'export-admits-no-client': 'everywhere',
   'target-not-saved': 'everywhere',
