@@ -933,6 +933,9 @@ steps:
             - each: *members
               probe: {machine: $node, run: '! rpm -q postgresql-server && ! blkid /dev/vdc'}
               otherwise: {ko: $node에 아직 postgresql-server가 있거나 /dev/vdc가 비어 있지 않습니다., en: '$node still has postgresql-server, or /dev/vdc is not empty.'}
+            - each: *members
+              probe: {machine: $node, run: '! lsblk -rno NAME /dev/vdc | grep ^drbd[0-9]'}
+              otherwise: {ko: $node의 /dev/vdc에 아직 미러가 올라와 있습니다., en: $node still has a mirror up on /dev/vdc.}
       hints:
         - goal: prepared
           nudge:
@@ -1024,6 +1027,9 @@ steps:
             - each: *members
               probe: {machine: $node, run: '! rpm -q mariadb-server && ! blkid /dev/vdd'}
               otherwise: {ko: $node에 아직 mariadb-server가 있거나 /dev/vdd가 비어 있지 않습니다., en: '$node still has mariadb-server, or /dev/vdd is not empty.'}
+            - each: *members
+              probe: {machine: $node, run: '! lsblk -rno NAME /dev/vdd | grep ^drbd[0-9]'}
+              otherwise: {ko: $node의 /dev/vdd에 아직 미러가 올라와 있습니다., en: $node still has a mirror up on /dev/vdd.}
       hints:
         - goal: prepared
           nudge:

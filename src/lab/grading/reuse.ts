@@ -7,12 +7,14 @@ import { clustersOf } from '../../analysis/facts/clusters';
 import { lvmFacts } from '../../analysis/facts/lvm';
 import { findResources, primitivesIn } from '../../analysis/facts/primitives';
 import { checkBaselineOf } from '../../analysis/stress/baseline';
+import { COROSYNC_CONF } from '../../corosync/config';
 import { entryOf } from '../../kernel/records';
-import { volumeAt } from '../../machine/files';
+import { exists, volumeAt } from '../../machine/files';
 import { JUST_CREATED } from '../../storage/drbd/metadata';
 import { Config } from '../../storage/lvm/config';
 import { scan } from '../../storage/lvm/scan';
 import type { Translated } from '../../text/translated';
+import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { follows } from '../expressions/constraints';
 import { isAnywhereIn, isValueIn } from '../expressions/traces';
@@ -55,8 +57,15 @@ type NotReused = NonNullable<Behaviour['notReused']>;
 
 const runningIn = ({ machines }: World) => Object.values(machines).filter(({ power }) => power === 'running');
 
+/** A target that isn't a member sees volumes on its disks that the cluster has never had. */
+function nodesIn(world: World): Machine[] {
+  const running = runningIn(world);
+  const members = running.filter((machine) => exists(machine, COROSYNC_CONF));
+  return members.length > 0 ? members : running;
+}
+
 function storedIn(world: World, { groups = [], directories = [] }: NotReused): Stored[] {
-  return runningIn(world).flatMap((machine) => {
+  return nodesIn(world).flatMap((machine) => {
     const host = { world, machine };
     const seen = groups.filter((name) => entryOf(lvmFacts(host).vgs, name));
     const found = seen.length > 0 ? scan(host, new Config(machine)).groups : [];

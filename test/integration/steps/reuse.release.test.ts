@@ -72,7 +72,7 @@ describe('mariadb', SLOW, () => {
   test("the slides' mirror earns nothing, whether it stays on a disk or comes back from a snapshot", async () => {
     const { slides, exercise, shown } = await demonstrated('mariadb', '# The service.');
     const partly = await typed(slides, shown, rollBack('node1 node2 node4', 'before-mariadb'));
-    expect(await obstaclesIn(slides, exercise, partly)).toMatch(/node3 .*vdd is not empty/);
+    expect(await obstaclesIn(slides, exercise, partly)).toMatch(/node3 still has a mirror up/);
 
     const hide = 'host# for n in node{1..4}; do virsh snapshot-create-as $n demo; done\n';
     const hidden = await typed(slides, shown, hide + rollBack('node{1..4}', 'before-mariadb'));
@@ -97,10 +97,10 @@ node1# pcs constraint order ha_lvm_group then tomcat_group`,
     expect(volume).toMatch(/file system on \/var\/lib\/mysql was made before/);
     expect(service).toMatch(/192\.168\.90\.220 belongs to the earlier service tomcat_group/);
 
-    const { passed, faults } = await runExam({ ...lab, exam: lab.exam.filter(({ id }) => id === 'power') }, world);
+    const { passed, faults } = await runExam({ ...lab, goals: [] }, world);
     const told = JSON.stringify(faults, (key, value) => (key === 'moments' ? undefined : value));
-    console.log(told.slice(0, 2500));
     expect(passed).toBe(false);
+    expect(faults).not.toEqual([]);
     expect(told).not.toContain('stress-test');
   });
 
@@ -118,7 +118,6 @@ test("a virtual IP with the target's address is named as a conflict", SLOW, asyn
   const { lab, start } = await checkpoint('gfs2');
   const taken = 'node1# pcs resource update nfs_vip ip=192.168.90.140; sleep 30';
   const reasons = await reasonsOf(lab, start, `${solutionOf(lab)}\n${taken}`);
-  console.log(reasons);
 
   expect(reasons.review).toMatch(/^Address conflict: .* node4's own address/);
   expect(reasons.earlier).toMatch(/node4's own address/);
