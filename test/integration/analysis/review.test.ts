@@ -96,7 +96,7 @@ const WEAK: Record<NodeRuleId | SanRuleId | 'dlm-fencing-off', [machines: string
   'firewall-not-permanent': ['node4', 'san', 'node4# firewall-cmd --permanent --remove-service=iscsi-target'],
   'port-closed': ['node2,node3', 'trio', 'node2,node3# firewall-cmd --remove-service=http'],
   'address-not-permanent': ['node2', 'trio', 'node2# nmcli connection modify eth1 connection.autoconnect no'],
-  'address-conflict': ['', 'trio', 'node1# pcs resource create second IPaddr2 ip=192.168.90.140 --wait'],
+  'address-conflict': ['', 'san', 'node1# pcs resource create second IPaddr2 ip=192.168.90.140 --wait'],
   'export-admits-no-client': [
     '',
     'nfs',
