@@ -35,9 +35,12 @@ export function sanOf(world: World, sites: readonly Site[]): San {
   const values = (name: string, ...types: string[]) =>
     sites.flatMap(({ configuration }) => valuesOf(configuration, ofType(configuration, ...types), name));
   const initiators = sites.length > 0 ? sites.flatMap(({ members }) => members) : running;
+  // A node whose virtual IP has taken the target's address must not be taken for the target.
+  const owners = sites.flatMap(({ clashes }) => clashes.map(({ owner }) => owner));
+  const servers = running.toSorted((a, b) => Number(owners.includes(b.name)) - Number(owners.includes(a.name)));
   return {
     world,
-    logins: initiators.flatMap((initiator) => loginsOf(world, running, initiator)),
+    logins: initiators.flatMap((initiator) => loginsOf(world, servers, initiator)),
     managedTargets: values('iqn', 'iSCSITarget'),
     managedLogins: values('target', 'iscsi'),
     virtualIps: values('ip', 'IPaddr2', 'IPaddr'),
