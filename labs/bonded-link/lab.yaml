@@ -37,8 +37,8 @@ goals:
               virsh domif-setlink $node $cable up
             done
         otherwise: &silent
-          ko: 복사본에서 케이블을 하나씩 뽑아 보니 $node의 응답이 끊겼습니다.
-          en: In a copy, the cables were pulled one at a time, and $node stopped answering.
+          ko: 복사본에서 케이블을 하나씩 뽑아 보니 $node의 주소가 응답하지 않았습니다.
+          en: In a copy, the cables were pulled one at a time, and the address of $node didn't answer.
 
   - id: build
     text: {ko: node1은 어느 케이블을 뽑아도 응답합니다., en: node1 answers whichever cable is pulled.}
@@ -93,10 +93,35 @@ hints:
         nmcli con add type ethernet ifname eth2 con-name bond0-eth2 master bond0
         pcs cluster start --wait
   - goal: build
+    when: >-
+      file('node1', '/etc/NetworkManager/system-connections/bond0.nmconnection').contains('type=bond')
+      && !files('node1', '/etc/NetworkManager/system-connections').contains('192.168.90.110/24')
+    nudge: {ko: node1에서 ip -br addr을 확인합니다., en: Check ip -br addr on node1.}
+    diagnosis: {ko: 본드에는 node1의 원래 주소가 필요합니다., en: The bond needs the old address of node1.}
+    command:
+      machine: node1
+      type: nmcli con mod bond0 ipv4.method manual ipv4.addresses 192.168.90.110/24 && nmcli con up bond0
+  - goal: build
+    when: >-
+      file('node1', '/etc/NetworkManager/system-connections/bond0.nmconnection').contains('type=bond')
+      && !(file('node1', '/etc/NetworkManager/system-connections/bond0.nmconnection').matches('miimon=[1-9]')
+      && file('node1', '/etc/NetworkManager/system-connections/bond0.nmconnection').matches('mode=(active-backup|balance-[at]lb|[156])'))
+    nudge: {ko: node1의 /proc/net/bonding/bond0을 읽어 봅니다., en: Read /proc/net/bonding/bond0 on node1.}
+    diagnosis:
+      ko: 본드는 miimon으로 끊어진 케이블을 알아채고, active-backup 모드에서는 스위치 설정이 필요 없습니다.
+      en: With miimon the bond notices a dead cable, and active-backup needs no help from the switches.
+    command:
+      machine: node1
+      type: |-
+        pcs cluster stop --force
+        nmcli con mod bond0 bond.options mode=active-backup,miimon=100
+        nmcli con up bond0
+        pcs cluster start --wait
+  - goal: build
     nudge: {ko: 두 노드의 nmcli con과 ip -br addr을 비교합니다., en: Compare nmcli con and ip -br addr on the two nodes.}
     diagnosis:
-      ko: 본드에는 active-backup과 miimon, 포트 두 개가 필요하며, 이 명령은 eth0 외의 프로필을 지우고 새로 만듭니다.
-      en: The bond needs active-backup, miimon and two ports, so this replaces every profile but eth0's.
+      ko: 본드의 프로필만 주소를 갖고, 두 포트가 모두 본드에 속해야 합니다. 이 명령은 eth0 외의 프로필을 지우고 처음부터 다시 만듭니다.
+      en: Only the bond may have the address, and both ports must belong to it. This starts over, and replaces every profile but eth0's.
     command:
       machine: node1
       type: |-

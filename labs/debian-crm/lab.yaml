@@ -121,7 +121,7 @@ hints:
   - goal: fencing
     when: size(resources('stonith fences~node2')) == 0 && size(resources('kill-node2')) == 0
     nudge: {ko: node2의 전원을 차단할 장치가 있습니까?, en: Which device could cut the power of node2?}
-    diagnosis: {ko: crm에서 펜스 장치는 stonith 클래스의 primitive입니다., en: 'In crm, a fence device is a primitive of the class stonith.'}
+    diagnosis: {ko: 먼저 node2의 펜스 장치를 stonith 클래스의 primitive로 만듭니다., en: 'First node2 needs a fence device: a primitive of the class stonith.'}
     command: {machine: node1, type: 'crm configure primitive kill-node2 stonith:fence_virsh params ip=192.168.122.1 username=root password=centos pcmk_host_list=node2 op monitor interval=60s'}
   - goal: fencing
     when: size(resources('stonith fences~node1')) == 0 && size(resources('stonith pcmk_host_list=node2')) > 1

@@ -93,7 +93,7 @@ hints:
     each: *nodes
     when: runs('fs') == '$node'
     nudge: {ko: lvs와 df가 보여 주는 크기를 비교합니다., en: Compare the sizes in lvs and df.}
-    diagnosis: {ko: 논리 볼륨과 그 안의 파일 시스템을 모두 늘려야 합니다., en: Both the logical volume and the file system in it must grow.}
+    diagnosis: {ko: 논리 볼륨과 그 안의 파일 시스템을 모두 늘려야 합니다. XFS에는 resize2fs가 아니라 xfs_growfs를 씁니다., en: 'Both the logical volume and its file system must grow. XFS needs xfs_growfs, not resize2fs.'}
     command: {machine: $node, type: lvextend -l +100%FREE data/www; xfs_growfs /var/www/html}
   - goal: takeover
     each: *nodes

@@ -72,9 +72,29 @@ hints:
       ko: stonith-enabled가 false이면 클러스터는 펜스 장치를 쓰지 않습니다.
       en: While stonith-enabled is false, the cluster never uses its fence devices.
     command: {machine: node1, type: pcs property set stonith-enabled=true}
+  # A node's own device is corrected, so that it keeps its name and its delay.
   - goal: fence
     each: [node1, node2]
-    when: size(resources('bmc-$node')) == 0
+    when: >-
+      size(fenceDevices('$node')) == 1 && fenceDevices('node1').all(a, fenceDevices('node2').all(b, a.id != b.id))
+      && resources('fence_ipmilan').exists(d, d.id == fenceDevices('$node')[0].id)
+      && size(resources(fenceDevices('$node')[0].id + ' username=admin password=centos lanplus=1 ip=' + ('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12'))) == 0
+    nudge:
+      ko: pcs stonith config의 주소와 노드를 직접 확인한 결과와 비교합니다.
+      en: Compare the addresses and nodes in pcs stonith config with what you found.
+    diagnosis:
+      ko: $node를 펜싱하는 장치는 그 노드의 BMC에 로그인해야 합니다.
+      en: The device that fences $node must log in to that node's own BMC.
+    command:
+      machine: node1
+      type: |-
+        pcs stonith update fact(fenceDevices('$node')[0].id) ip=fact('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12') username=admin password=centos lanplus=1
+  - goal: fence
+    each: [node1, node2]
+    when: >-
+      size(resources('bmc-$node')) == 0
+      && !(size(fenceDevices('$node')) == 1 && resources('fence_ipmilan').exists(d, d.id == fenceDevices('$node')[0].id)
+      && fenceDevices('node1').all(a, fenceDevices('node2').all(b, a.id != b.id)))
     nudge:
       ko: pcs stonith config의 주소와 노드를 직접 확인한 결과와 비교합니다.
       en: Compare the addresses and nodes in pcs stonith config with what you found.
@@ -88,7 +108,8 @@ hints:
   - goal: fence
     each: [node1, node2]
     when: >-
-      size(resources('bmc-$node username=admin password=centos lanplus=1 pcmk_host_list=$node ip=' + ('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12'))) == 0
+      size(resources('bmc-$node')) > 0
+      && size(resources('bmc-$node username=admin password=centos lanplus=1 pcmk_host_list=$node ip=' + ('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12'))) == 0
     nudge:
       ko: pcs stonith config의 주소와 노드를 직접 확인한 결과와 비교합니다.
       en: Compare the addresses and nodes in pcs stonith config with what you found.
@@ -101,12 +122,14 @@ hints:
         pcs stonith update bmc-$node ip=fact('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12') username=admin password=centos lanplus=1 pcmk_host_list=$node
         pcs stonith cleanup
   - goal: fence
-    when: resources('stonith').exists(d, !(d.id in ['bmc-node1', 'bmc-node2']))
+    when: >-
+      resources('stonith').exists(d, !(d.id in ['bmc-node1', 'bmc-node2'])
+      && fenceDevices('node1').map(f, f.id) != [d.id] && fenceDevices('node2').map(f, f.id) != [d.id])
     nudge: {ko: pcs stonith config 출력을 확인합니다., en: Check pcs stonith config.}
     diagnosis: {ko: "서버마다 장치는 하나면 되므로, 나머지는 삭제합니다.", en: "One device for each server is enough, so delete the others."}
     command:
       machine: node1
-      type: pcs stonith delete fact(resources('stonith').filter(d, !(d.id in ['bmc-node1', 'bmc-node2']))[0].id)
+      type: pcs stonith delete fact(resources('stonith').map(d, d.id).filter(id, !(id in ['bmc-node1', 'bmc-node2']) && fenceDevices('node1').map(f, f.id) != [id] && fenceDevices('node2').map(f, f.id) != [id])[0])
   - goal: fence
     nudge: {ko: pcs status에서 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
     diagnosis: {ko: 시작에 실패한 장치는 실패 기록을 지워야 다시 시도됩니다., en: A device that failed to start is tried again only after a cleanup.}

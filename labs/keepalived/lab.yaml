@@ -28,9 +28,12 @@ goals:
         each: [node1, node2]
         holds: machines.$node.units.keepalived.active
         otherwise: {ko: $node에서 keepalived가 실행되고 있지 않습니다., en: keepalived isn't running on $node.}
+      - &held
+        holds: "['node1', 'node2'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
+        otherwise: {ko: 어느 노드에도 이 주소가 없습니다., en: Neither node has the address.}
       - &single
         holds: &one size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 1
-        otherwise: {ko: 이 주소를 가진 노드가 없거나 둘입니다., en: 'Neither node has the address, or both have it.'}
+        otherwise: {ko: 두 노드 모두 이 주소를 가지고 있습니다., en: Both nodes have the address.}
       # A node that hears nobody also begins as a backup.
       - after: [wait: 15]
         holds: *one
@@ -52,6 +55,7 @@ goals:
       en: There is one master, and the website answers within 15 seconds when either HAProxy stops.
     checks:
       - *running
+      - *held
       - *single
       - each: [node1, node2]
         probe: {machine: $node, run: 'systemctl stop haproxy; sleep 15; curl -fsm 3 192.168.90.200 | grep "node[34]"', limit: 30}
@@ -91,69 +95,15 @@ hints:
       ko: 노드에 없는 주소에 바인드하려면 ip_nonlocal_bind가 필요합니다.
       en: To bind an address that the node doesn't have, HAProxy needs ip_nonlocal_bind.
     command: {machine: $node, type: "echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf; sysctl --system; systemctl enable --now haproxy"}
-  - goal: elect
-    each: [node1, node2]
-    when: &misconfigured >-
-      !machines.$node.units.keepalived.active
-      || !file('$node', '/etc/keepalived/keepalived.conf').matches('virtual_router_id +51')
-      || !file('$node', '/etc/keepalived/keepalived.conf').contains('track_script')
-      || file('$node', '/etc/keepalived/keepalived.conf').matches('vrrp_strict|weight')
-    nudge: &log {ko: $node에서 keepalived -t와 journalctl -u keepalived를 확인합니다., en: 'On $node, run keepalived -t and read journalctl -u keepalived.'}
-    diagnosis: &settings
-      ko: 두 노드에 같은 virtual_router_id와 HAProxy 추적이 필요하며, 이 명령은 설정을 새로 씁니다.
-      en: Both nodes need one virtual_router_id and must track HAProxy; this rewrites the configuration.
-    command: &configure
-      machine: $node
-      type: |-
-        cat > /etc/keepalived/keepalived.conf <<EOF
-        global_defs {
-            script_user root
-            enable_script_security
-        }
-        vrrp_script haproxy {
-            script "/usr/bin/systemctl is-active haproxy"
-            interval 2
-        }
-        vrrp_instance web {
-            interface eth1
-            virtual_router_id 51
-            priority fact('$node' == 'node1' ? '150' : '100')
-            virtual_ipaddress {
-                192.168.90.200/24
-            }
-            track_script {
-                haproxy
-            }
-        }
-        EOF
-        systemctl enable keepalived
-        systemctl restart keepalived
-        sleep 10
-  - goal: elect
-    each: [node1, node2]
-    when: &closed "!files('$node', '/etc/firewalld/zones').matches('vrrp|112')"
-    nudge: &rules {ko: $node에서 firewall-cmd --list-all을 확인합니다., en: Read firewall-cmd --list-all on $node.}
-    diagnosis: &protocol {ko: VRRP는 포트가 없는 별도의 IP 프로토콜입니다., en: 'VRRP is an IP protocol of its own, without ports.'}
-    command: &open {machine: $node, type: firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload; sleep 5}
-  - goal: split
-    each: [node1, node2]
-    when: "!('192.168.90.200' in machines.$node.addresses.eth1)"
-    nudge: {ko: 백업은 마스터가 살아 있다는 것을 어떻게 압니까?, en: How does the backup know that the master is alive?}
-    diagnosis: {ko: 광고를 받지 못하는 백업은 마스터가 됩니다., en: A backup that gets no advertisements becomes master.}
-    command: {machine: $node, type: iptables -I INPUT -p vrrp -j DROP; sleep 10}
-  - goal: serve
+  - goal: [elect, serve]
     each: [node1, node2]
     when: >-
       !machines.$node.units.keepalived.active
-      || !file('$node', '/etc/keepalived/keepalived.conf').matches('virtual_router_id +51')
       || !file('$node', '/etc/keepalived/keepalived.conf').contains('track_script')
-      || file('$node', '/etc/keepalived/keepalived.conf').matches('vrrp_strict|weight')
-    nudge:
-      ko: $node에서 keepalived -t와 journalctl -u keepalived를 확인합니다.
-      en: On $node, run keepalived -t and read journalctl -u keepalived.
+    nudge: &log {ko: $node에서 keepalived -t와 journalctl -u keepalived를 확인합니다., en: 'On $node, run keepalived -t and read journalctl -u keepalived.'}
     diagnosis:
-      ko: 두 노드에 같은 virtual_router_id와 HAProxy 추적이 필요하며, 이 명령은 설정을 새로 씁니다.
-      en: Both nodes need one virtual_router_id and must track HAProxy; this rewrites the configuration.
+      ko: keepalived는 HAProxy를 추적하는 인스턴스와 함께 실행되어야 합니다. 이 명령은 설정을 새로 씁니다.
+      en: keepalived must run with an instance that tracks HAProxy. This rewrites the configuration.
     command:
       machine: $node
       type: |-
@@ -181,7 +131,48 @@ hints:
         systemctl enable keepalived
         systemctl restart keepalived
         sleep 10
+  # Any ID will do if both nodes have it. A condition can't extract a number, so this compares their digits.
+  - goal: [elect, serve]
+    each: [node1, node2]
+    when: >-
+      !file('$node', '/etc/keepalived/keepalived.conf').matches(r'virtual_router_id\s+51\b')
+      && [r'\b', r'\d\b', r'\d\d\b'].exists(rest, ['0', '1', '2', '3', '4', '5', '6', '7', '8', '9'].exists(digit,
+      file('node1', '/etc/keepalived/keepalived.conf').matches(r'virtual_router_id\s+\d*' + digit + rest)
+      != file('node2', '/etc/keepalived/keepalived.conf').matches(r'virtual_router_id\s+\d*' + digit + rest)))
+    nudge: {ko: 두 노드의 keepalived.conf를 비교합니다., en: Compare keepalived.conf on the two nodes.}
+    diagnosis: {ko: virtual_router_id가 같은 노드끼리만 마스터를 뽑습니다., en: Only nodes with the same virtual_router_id elect a master together.}
+    command:
+      machine: $node
+      type: |-
+        sed -i -E 's/virtual_router_id\s+[0-9]+/virtual_router_id 51/' /etc/keepalived/keepalived.conf
+        systemctl restart keepalived; sleep 10
+  - goal: [elect, serve]
+    each: [node1, node2]
+    when: file('$node', '/etc/keepalived/keepalived.conf').contains('vrrp_strict')
+    nudge: *log
+    diagnosis: {ko: vrrp_strict를 설정한 마스터는 가상 IP로 오는 패킷을 버립니다., en: "With vrrp_strict, a master drops the packets for its virtual IP."}
+    command: {machine: $node, type: sed -i s/vrrp_strict// /etc/keepalived/keepalived.conf; systemctl restart keepalived; sleep 10}
+  - goal: elect
+    each: [node1, node2]
+    when: &closed "!files('$node', '/etc/firewalld/zones').matches('vrrp|112')"
+    nudge: &rules {ko: $node에서 firewall-cmd --list-all을 확인합니다., en: Read firewall-cmd --list-all on $node.}
+    diagnosis: &protocol {ko: VRRP는 포트가 없는 별도의 IP 프로토콜입니다., en: 'VRRP is an IP protocol of its own, without ports.'}
+    command: &open {machine: $node, type: firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload; sleep 5}
+  - goal: split
+    each: [node1, node2]
+    when: "!('192.168.90.200' in machines.$node.addresses.eth1)"
+    nudge: {ko: 백업은 마스터가 살아 있다는 것을 어떻게 압니까?, en: How does the backup know that the master is alive?}
+    diagnosis: {ko: 광고를 받지 못하는 백업은 마스터가 됩니다., en: A backup that gets no advertisements becomes master.}
+    command: {machine: $node, type: iptables -I INPUT -p vrrp -j DROP; sleep 10}
   - {goal: serve, each: [node1, node2], when: *closed, nudge: *rules, diagnosis: *protocol, command: *open}
+  - goal: serve
+    each: [node1, node2]
+    when: file('$node', '/etc/keepalived/keepalived.conf').matches(r'weight\s+-?\d')
+    nudge: {ko: HAProxy가 멈추면 두 노드의 우선순위는 각각 얼마가 됩니까?, en: What is the priority of each node once HAProxy has stopped?}
+    diagnosis: {ko: weight가 없으면 검사에 실패한 마스터는 반드시 주소를 내놓습니다., en: "Without a weight, a master whose check fails always gives up the address."}
+    command:
+      machine: $node
+      type: sed -i -E 's/weight\s+-?[0-9]+//' /etc/keepalived/keepalived.conf; systemctl restart keepalived; sleep 10
   - goal: serve
     nudge: {ko: 두 노드에서 iptables -S와 firewall-cmd --list-all을 확인합니다., en: Read iptables -S and firewall-cmd --list-all on both nodes.}
     diagnosis:
@@ -193,6 +184,12 @@ hints:
     diagnosis: {ko: 두 데이터베이스가 각자 받은 쓰기는 저절로 합쳐지지 않습니다., en: Nothing merges the writes that two databases have each accepted.}
     command: {machine: node1, type: lab answer choose database}
 
+  - goal: [node1, boot-node1, power-cut, weaknesses]
+    each: [node1, node2]
+    when: '!machines.$node.units.firewalld.active || !machines.$node.units.firewalld.enabled'
+    nudge: {ko: $node에서 systemctl status firewalld를 확인합니다., en: Check systemctl status firewalld on $node.}
+    diagnosis: {ko: $node의 방화벽은 켜 두고 VRRP를 영구히 허용해야 합니다., en: The firewall of $node must stay on and admit VRRP permanently.}
+    command: {machine: $node, type: systemctl enable --now firewalld; firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload; sleep 5}
   - goal: [node1, boot-node1, power-cut]
     each: [node1, node2]
     when: >-

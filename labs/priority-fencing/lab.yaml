@@ -75,7 +75,10 @@ hints:
   - goal: priority
     nudge: {ko: pcs resource config와 pcs resource defaults에서 priority를 찾습니다., en: Look for priority in pcs resource config and pcs resource defaults.}
     diagnosis: {ko: 노드의 우선순위는 그 노드에서 실행되는 리소스의 메타 속성 priority를 합한 값입니다., en: A node's priority is the sum of the meta attribute priority of the resources that it runs.}
-    command: {machine: node1, type: pcs resource meta db priority=1000}
+    command:
+      machine: node1
+      type: |-
+        pcs resource meta db priority=fact(cib('node1', "//primitive[@id != 'db']//nvpair[@name='priority'] | //rsc_defaults//nvpair[@name='priority'] | //group/meta_attributes/nvpair[@name='priority']") ? 1000 : 10)
   - goal: delay
     nudge: {ko: pcs property --all에서 priority가 들어간 속성을 찾습니다., en: Search pcs property --all for priority.}
     diagnosis: {ko: priority-fencing-delay는 우선순위가 높은 노드를 펜싱할 때만 기다리게 합니다., en: priority-fencing-delay makes the cluster wait only before it fences the node with the higher priority.}

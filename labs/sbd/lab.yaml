@@ -182,7 +182,7 @@ hints:
       reached('disk') && machines.node1.units.pacemaker.active && machines.node1.sbd.timeout > 5.0
       && !(property('stonith-watchdog-timeout') != '' && seconds(property('stonith-watchdog-timeout')) > machines.node1.sbd.timeout)
     nudge: {ko: '디스크가 없으면 상대가 리셋되었다는 것을 어떻게 압니까?', en: 'Without a disk, how does a node know that its peer has reset?'}
-    diagnosis: {ko: 정해진 시간을 기다릴 뿐입니다. 워치독 타임아웃의 두 배로 잡습니다., en: It just waits. Make that time twice the watchdog's timeout.}
+    diagnosis: {ko: 클러스터는 stonith-watchdog-timeout만큼 기다릴 뿐입니다. 워치독 타임아웃의 두 배로 잡습니다., en: The cluster just waits for stonith-watchdog-timeout. Make it twice the watchdog's timeout.}
     command: {machine: node1, type: pcs property set stonith-watchdog-timeout=fact(2 * int(machines.node1.sbd.timeout))}
   - goal: safe
     when: resources('stonith').exists(d, !d.agent.matches('fence_(sbd|watchdog)$'))

@@ -85,8 +85,7 @@ hints:
     command:
       machine: node1
       type: |-
-        nmcli con delete heartbeat
-        nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.110/24 &&
+        fact(files('node1', '/etc/NetworkManager/system-connections').contains('id=heartbeat') ? 'nmcli con delete heartbeat; ' : '')nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.110/24 &&
         nmcli con up heartbeat
   - goal: addresses
     when: >-
@@ -99,14 +98,22 @@ hints:
     command:
       machine: node2
       type: |-
-        nmcli con delete heartbeat
-        nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.120/24 &&
+        fact(files('node2', '/etc/NetworkManager/system-connections').contains('id=heartbeat') ? 'nmcli con delete heartbeat; ' : '')nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.120/24 &&
         nmcli con up heartbeat
   - goal: links
     when: "!file('node1', '/etc/corosync/corosync.conf').contains('ring0_addr')"
     nudge: &status {ko: corosync-cfgtool -s로 링크마다 주소와 상태를 확인합니다., en: Check the address and state of each link with corosync-cfgtool -s.}
     diagnosis: {ko: 원래 있던 링크 0이 제거되었습니다. 링크는 두 개 모두 필요합니다., en: The original link 0 was removed. You need both links.}
     command: {machine: node1, type: pcs cluster link add node1=192.168.90.110 node2=192.168.90.120 options linknumber=0 && sleep 5}
+  - goal: links
+    when: file('node1', '/etc/corosync/corosync.conf').matches(r'ring0_addr:\s*(node1|192\.168\.90\.110)[^}]*ring1_addr:\s*192\.168\.110\.120')
+    nudge: *status
+    diagnosis:
+      ko: 링크 1에서 node1에 node2의 주소가 지정되어 있습니다. 실행 중에는 바꿀 수 없으므로 제거하고 다시 추가합니다.
+      en: Link 1 gives node1 the address of node2. It can't be changed while running, so add it again.
+    command:
+      machine: node1
+      type: pcs cluster link remove 1 && pcs cluster link add node1=192.168.110.110 node2=192.168.110.120 && sleep 5
   - goal: links
     when: file('node1', '/etc/corosync/corosync.conf').matches('ring[1-7]_addr')
     nudge: *status

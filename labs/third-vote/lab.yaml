@@ -94,7 +94,7 @@ hints:
     each: *nodes
     when: "!('corosync-qdevice' in machines.$node.packages)"
     nudge: {ko: $node에도 패키지가 하나 필요합니다., en: $node needs a package too.}
-    diagnosis: {ko: 각 노드의 corosync-qdevice가 corosync-qnetd에 접속하여 표를 받습니다., en: 'On each node, corosync-qdevice connects to corosync-qnetd and asks for the vote.'}
+    diagnosis: {ko: corosync-qnetd에 표를 요청하는 corosync-qdevice 패키지가 $node에 없습니다., en: '$node lacks the package corosync-qdevice, which asks corosync-qnetd for the vote.'}
     command: {machine: $node, type: dnf -y --enablerepo=highavailability install corosync-qdevice}
   - goal: vote
     when: machines.qdevice.units['corosync-qnetd'].active && !file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*device\s*\{')

@@ -25,6 +25,8 @@ export interface CardRepair {
   /** The hint's diagnosis, with a warning if its commands erase data. Without commands, what is left to do. */
   readonly text: Translated;
   readonly commands: readonly Command[];
+  /** The commands do just what the cause advises, so the text would repeat that. */
+  readonly isTold?: true;
   /** The text says to undo to before this line. */
   readonly undoBefore?: TypedCommand;
 }

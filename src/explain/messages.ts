@@ -49,6 +49,8 @@ export const MESSAGES = {
     en: "This goal is a question, so its answer isn't shown.",
   },
   comesFirst: { ko: '먼저 할 일이 있습니다.', en: 'Something else comes first.' },
+  notEnough: { ko: '이 단계만으로는 해결되지 않습니다.', en: "This step alone won't fix it." },
+  run: { ko: '다음을 실행합니다.', en: 'Run this:' },
   erases: (name: string): Translated => ({
     ko: `주의: \`${name}\` 명령은 기존 내용을 지웁니다.`,
     en: `Caution: \`${name}\` erases what is there.`,

@@ -1,23 +1,20 @@
 /** The third part of a card: the lab's next hint. */
 import type { Command } from '../analysis/diagnosis/cause';
-import { type Advice, adviceFor, tried } from '../lab/grading/advice';
+import { type Advice, adviceFor, diagnosed, tried } from '../lab/grading/advice';
 import { nextHint } from '../lab/grading/hints';
-import { joined } from '../text/translated';
+import { joined, type Translated } from '../text/translated';
 import type { World } from '../world/world';
 import type { CardRepair } from './card';
-import type { Cause, Explanation } from './explanation';
+import type { Explanation } from './explanation';
+import { type Bearing, bearingOf, fitsSlip, keepsDiagnosis } from './hint-fit';
 import { type Inquiry, inquiryInto } from './inquiry';
 import { MESSAGES } from './messages';
-import { hasValue, namesIn } from './words/tokens';
+import { diagnosisOf } from './seen/diagnosis';
 import { cameToRest } from './work/replay';
 
 /** The goals don't know of all that a student keeps on a disk. */
 const ERASES =
-  /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|nmcli con delete|rm -r?f|mklabel|create-md|primary --force)/;
-
-/** A short word, such as `30s`, may be there for another reason. */
-const NAME_LENGTH_MIN = 4;
-const REMOVES = /\b(delete|del|\w*remove|rm|mv|sed|umount)\b/;
+  /\b(mkfs\S*(?= .*-[fFO]\b)|wipefs|lvremove|vgremove|userdel -r|pcs cluster destroy|nmcli con delete|cibadmin --delete-all|rm -r?f|mklabel|create-md|primary --force)/;
 
 /** Hints end with the work, but its result still has them. */
 const reopened = (world: World): World =>
@@ -33,21 +30,24 @@ async function adviceOn({ work: { lab }, subject }: Inquiry, world: World, id: s
   return isForQuestion || advice?.command?.text.includes('lab answer ') ? null : advice;
 }
 
-/** A hint takes the student's names as they are, and so may build on the very word that the card calls a slip. */
-function buildsOnSlip({ command }: Advice, { lines, corrected }: Cause): boolean {
-  if (!command || corrected.length === 0 || REMOVES.test(command.text)) return false;
+/** While the configuration forbids a move, nothing else on that node matters. */
+async function withRestrictionFirst(advice: Advice | null, inquiry: Inquiry, world: World): Promise<Advice | null> {
+  const { work, subject, failure } = inquiry;
+  if (!advice?.ladder || !advice.command || failure.symptom?.kind !== 'restriction' || !('goal' in subject))
+    return advice;
 
-  const right = corrected.flatMap(({ text }) => namesIn(text));
-  const wrong = lines.flatMap(({ word }) => namesIn(word ?? '')).filter((name) => !right.includes(name));
-  const meant = right.filter((name) => !lines.some(({ text }) => hasValue(text, name)));
-  const uses = (name: string) => hasValue(command.text, name);
-  return meant.length > 0 && !meant.some(uses) && wrong.some((name) => name.length >= NAME_LENGTH_MIN && uses(name));
+  const after = await tried(work.lab, world, advice.command);
+  if (!after || !(await keepsDiagnosis(inquiry, after))) return advice;
+
+  const bans = (await diagnosisOf(failure, world)).filter(({ kind }) => kind === 'banned');
+  return (await diagnosed(work.lab, world, subject.goal.id, bans)) ?? advice;
 }
 
-async function isRepairedBy(command: Command, { work, subject }: Inquiry, world: World): Promise<boolean> {
-  if ('trial' in subject && subject.trial.disaster) return false;
+async function isRepairedBy(commands: readonly Command[], { work, subject }: Inquiry, world: World): Promise<boolean> {
+  if (commands.length === 0 || ('trial' in subject && subject.trial.disaster)) return false;
 
-  const after = await tried(work.lab, world, command);
+  let after: World | null = world;
+  for (const command of commands) after &&= await tried(work.lab, after, command);
   return after !== null && (await inquiryInto(work, subject, await cameToRest(work.lab, after))) === null;
 }
 
@@ -59,20 +59,53 @@ function isForOtherGoal({ ladder }: Advice, { work: { lab }, subject }: Inquiry)
   return ladder.goal !== subject.trial.id && !lab.goals.some(({ id, latent }) => latent && id === ladder.goal);
 }
 
-function repairOf({ nudge, diagnosis, command, instruction }: Advice, isForOther: boolean): CardRepair {
-  const eraser = ERASES.exec(command?.text ?? '')?.[0];
-  const sentences = [
-    isForOther ? MESSAGES.comesFirst : undefined,
-    diagnosis,
-    instruction,
-    eraser === undefined ? undefined : MESSAGES.erases(eraser),
-  ];
+function cautionFor(commands: readonly Command[]): Translated | undefined {
+  const eraser = ERASES.exec(commands.map(({ text }) => text).join('\n'))?.[0];
+  return eraser === undefined ? undefined : MESSAGES.erases(eraser);
+}
+
+const sentences = (...texts: (Translated | undefined)[]) => joined(...texts.filter((each) => each !== undefined));
+
+function repairOf(
+  { nudge, diagnosis, command, instruction }: Advice,
+  isForOther: boolean,
+  bearing: Bearing,
+): CardRepair {
+  const commands = command ? [command] : [];
+  const caution = cautionFor(commands);
+  if (isForOther) return { text: sentences(MESSAGES.comesFirst, diagnosis, instruction, caution), commands };
 
   return {
-    nudge: isForOther ? undefined : nudge,
-    text: joined(...sentences.filter((each) => each !== undefined)),
-    commands: command ? [command] : [],
+    nudge,
+    text: sentences(bearing === 'partial' ? MESSAGES.notEnough : undefined, diagnosis, instruction, caution),
+    commands,
+    ...(bearing === 'told' && !caution && { isTold: true }),
   };
+}
+
+interface NextStep {
+  readonly hint?: CardRepair;
+  /** The hint's commands, unless they only look. */
+  readonly changes: readonly Command[];
+}
+
+async function nextStep(explanation: Explanation, inquiry: Inquiry, world: World): Promise<NextStep> {
+  const { work, subject } = inquiry;
+  const next = await withRestrictionFirst(await adviceOn(inquiry, world, explanation.subject.id), inquiry, world);
+  const advice = next && fitsSlip(next, explanation) ? next : null;
+  const change = advice?.onlyLooks ? undefined : advice?.command;
+
+  const weaknesses = 'trial' in subject && work.lab.hasHints ? subject.trial.weaknesses : undefined;
+  if (weaknesses && !(change && advice?.ladder?.goal === explanation.subject.id)) {
+    const { weaknessHint } = await import('./weakness-hint');
+    const { text, commands = [] } = (await weaknessHint(weaknesses, inquiry, world)) ?? {};
+    if (text) return { hint: { text: sentences(text, cautionFor(commands)), commands }, changes: commands };
+  }
+  if (!advice) return { changes: [] };
+
+  const isForOther = isForOtherGoal(advice, inquiry);
+  const bearing = change && !isForOther ? await bearingOf(change, explanation, inquiry, world) : undefined;
+  return { hint: repairOf(advice, isForOther, bearing), changes: change ? [change] : [] };
 }
 
 export async function withNextHint(
@@ -80,23 +113,20 @@ export async function withNextHint(
   inquiry: Inquiry,
   checksRepair = false,
 ): Promise<Explanation> {
-  const { subject, cause, cards } = explanation;
+  const { cause, cards } = explanation;
   const world = reopened(inquiry.world);
   const undoBefore = cause?.undoBefore;
 
   // No command brings lost data back, or restores what had to hold at every moment.
   const isInvariant = 'behaviour' in inquiry.check && inquiry.check.invariant !== undefined;
   const isLost = undoBefore && (isInvariant || cards[0]?.lines[0]?.losesData);
-  const next = isLost ? null : await adviceOn(inquiry, world, subject.id);
-  const advice = next && cause && buildsOnSlip(next, cause) ? null : next;
-  const change = advice?.onlyLooks ? undefined : advice?.command;
+  const { hint, changes }: NextStep = isLost ? { changes: [] } : await nextStep(explanation, inquiry, world);
 
-  const hint = advice ? repairOf(advice, isForOtherGoal(advice, inquiry)) : undefined;
-  const repair = undoBefore && !change ? { text: MESSAGES.undo, commands: [], undoBefore } : hint;
+  const repair = undoBefore && changes.length === 0 ? { text: MESSAGES.undo, commands: [], undoBefore } : hint;
   return {
     ...explanation,
     cards: cards.map((card) => ({ ...card, repair })),
     repair: repair?.commands.length ? repair.commands : null,
-    ...(checksRepair && { isRepaired: change ? await isRepairedBy(change, inquiry, world) : false }),
+    ...(checksRepair && { isRepaired: await isRepairedBy(changes, inquiry, world) }),
   };
 }

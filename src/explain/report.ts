@@ -48,14 +48,14 @@ function studentLines({ number, machine, file, text, mark }: CardLine, language:
 function cardLines({ title, seen, lines, note, rule, look, reading, repair }: Card, language: Language): string[] {
   const chapter = reading ? asTranslated(`(${LABELS.reading[language]}: ${reading})`) : undefined;
   // A hint that comes from the cluster's diagnosis would say it a second time.
-  const isTold = repair && [seen, rule].some((text) => text?.en.includes(repair.text.en));
+  const isTold = repair && (repair.isTold || [seen, rule].some((text) => text?.en.includes(repair.text.en)));
   const commands = commandLines(repair?.commands ?? []);
 
   return [
     ...labelled('seen', language, seenText({ seen: seen ? joined(asSentence(title), seen) : title, look })),
     ...lines.flatMap((line) => studentLines(line, language)),
     ...labelled('cause', language, note, rule, chapter),
-    ...(isTold && commands.length > 0 ? [`${LABELS.hint[language]}:`] : []),
+    ...(isTold && commands.length > 0 ? labelled('hint', language, MESSAGES.run) : []),
     ...(isTold ? [] : labelled('hint', language, repair?.text)),
     ...commands,
   ];

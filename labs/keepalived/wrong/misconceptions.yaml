@@ -52,3 +52,10 @@
   explains: [proxy]
   attempts:
     - append: node2# systemctl disable haproxy
+
+- common: firewall-stopped
+  when: "['node1', 'node2'].exists(n, !machines[n].units.firewalld.active && !files(n, '/etc/firewalld/zones').matches('vrrp|112'))"
+  explains: [power-cut]
+  attempts:
+    - without: firewall-cmd --reload
+      replace: {firewall-cmd --permanent --add-protocol=vrrp: systemctl stop firewalld}

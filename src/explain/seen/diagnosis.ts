@@ -12,8 +12,8 @@ export async function diagnosisOf({ symptom, reason }: Failure, world: World): P
   const named = namesIn(reason.en).filter((name) => primitives.includes(name));
   const isGroup = symptom?.kind === 'resource' && !primitives.includes(symptom.resource);
 
-  // A resource that fails is kept off nodes, and stops the others of its group.
+  // A resource that fails is kept off nodes, and stops the others of its group. A restriction is in the configuration.
   return causes
-    .filter(({ kind }) => kind !== 'banned' && kind !== 'colocated')
+    .filter(({ kind }) => symptom?.kind === 'restriction' || (kind !== 'banned' && kind !== 'colocated'))
     .filter(({ resource }) => !isGroup || !resource || named.length === 0 || named.includes(resource));
 }

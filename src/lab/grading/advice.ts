@@ -174,7 +174,12 @@ const adviceOf = ({ look, text, fix }: Cause): Advice => ({
 });
 
 /** The first cause whose fix helps, and doesn't undo a goal that is met: the lab may have asked for a standby or a ban. */
-async function diagnosed(lab: Lab, world: World, goal: string, causes: readonly Cause[]): Promise<Advice | undefined> {
+export async function diagnosed(
+  lab: Lab,
+  world: World,
+  goal: string,
+  causes: readonly Cause[],
+): Promise<Advice | undefined> {
   const before = await grade(lab, world);
   for (const cause of causes.filter(({ fix }) => fix).slice(0, FIXES_MAX)) {
     const fix = cause.fix as Command;

@@ -8,6 +8,7 @@ import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { compileFormula, PredicateError, plainValue } from '../expressions/predicate';
 import type { HintLadder } from '../format/model';
+import { withoutIdleOptions } from './idle-options';
 import { withMachines } from './machine-references';
 import { worldsDiffer } from './world-difference';
 
@@ -21,7 +22,7 @@ export async function commandOf({ command }: HintLadder, world: World): Promise<
   const filled = command.type
     .replace(FACT, (written, source: string) => factIn(world, source) ?? written)
     .replace(RESOURCE, (written, selector: string) => findResources(world, selector)?.primitives[0]?.id ?? written);
-  const text = await respell(filled, world.tools);
+  const text = await respell(withoutIdleOptions(filled, world), world.tools);
   return recover(MistakeError, null, () => ({ machine: withMachines(command.machine, world), text }));
 }
 

@@ -20,8 +20,9 @@ async function asStep(lab: Lab, world: World, ladder: HintLadder): Promise<Advic
 }
 
 export async function trialAdvice(lab: Lab, world: World, id: string): Promise<Advice | null> {
-  // The test doesn't begin without the required goals.
-  const [unmet] = unmetRequiredGoals(lab, await unmetVisibleGoals(lab, world));
+  // The test doesn't begin without the required goals. But no answer to a question changes how a trial ends.
+  const isQuestion = (goal: string) => lab.goals.some(({ id, question }) => id === goal && question);
+  const unmet = unmetRequiredGoals(lab, await unmetVisibleGoals(lab, world)).find(({ goal }) => !isQuestion(goal));
   const repair = unmet && (await adviceFor(lab, world, unmet.goal));
   if (repair) return repair.ladder?.goal === unmet.goal ? asPrerequisite(repair) : repair;
 

@@ -48,7 +48,7 @@ const DEFAULT_WITHIN_SECONDS = 120;
 
 const WEAKNESS_TRIAL: Trial = {
   id: 'weaknesses',
-  title: { ko: '새로 생긴 약점이 발견되지 않습니다.', en: 'No new weakness is found.' },
+  title: { ko: '새로 생긴 약점 검사', en: 'The search for new weaknesses' },
   weight: 0,
   actions: [],
   expect: [],

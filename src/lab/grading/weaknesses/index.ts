@@ -93,12 +93,20 @@ export async function weaknessesLeft(...search: Parameters<typeof findWeaknesses
   return [...new Set((await findWeaknesses(...search)).map(({ id }) => id))];
 }
 
-export async function compareWithStart(
-  { lab, tolerated }: NonNullable<Trial['weaknesses']>,
-  world: World,
-  explains: boolean,
-): Promise<Comparison> {
-  for await (const found of newWeaknesses(() => startOf(lab(), originOf(world)), world, tolerated, lab())) {
+type WeaknessTrial = NonNullable<Trial['weaknesses']>;
+
+/** What fails the trial: the finds of the first search that has any. A card asks again, for its hint. */
+export const firstWeaknesses = weakMemoize((world: World) =>
+  weakMemoize(async ({ lab, tolerated }: WeaknessTrial): Promise<Weakness[]> => {
+    for await (const found of newWeaknesses(() => startOf(lab(), originOf(world)), world, tolerated, lab()))
+      return found;
+    return [];
+  }),
+);
+
+export async function compareWithStart(trial: WeaknessTrial, world: World, explains: boolean): Promise<Comparison> {
+  const found = await firstWeaknesses(world)(trial);
+  if (found.length > 0) {
     const shown = found.slice(0, SHOWN_MAX);
     const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));
     // Takeovers by different nodes may fail in the same words.

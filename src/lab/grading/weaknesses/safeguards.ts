@@ -22,6 +22,7 @@ const stoppedFirewalls = (world: World): Weakness[] =>
         ko: '`systemctl enable --now firewalld`를 실행하고 필요한 포트만 엽니다.',
         en: 'Run `systemctl enable --now firewalld`, and open only the ports that are needed.',
       },
+      commands: [{ machine: name, text: 'systemctl enable --now firewalld' }],
     }));
 
 /** The review leaves out machines that aren't cluster nodes, and labs in which labels deny nothing. */

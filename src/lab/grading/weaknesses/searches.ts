@@ -21,13 +21,14 @@ import type { Search, Weakness } from './weakness';
 const RACE_S = 3;
 
 export const brokenRules: Search = async ({ world }) =>
-  reviewCluster(world).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
+  reviewCluster(world).findings.map(({ rule, key, resources, machines, text, reason, cure, commands }) => ({
     id: rule,
     key,
     resources,
     machines,
     text,
     advice: joined(reason, cure),
+    commands,
   }));
 
 /** The review reports only a cluster that starts at boot on some nodes and not on others. */

@@ -1,3 +1,4 @@
+import type { Command } from '../../../analysis/diagnosis/cause';
 import { findResources } from '../../../analysis/facts/primitives';
 import { isLaxAfterReboot } from '../../../analysis/review/machines/selinux';
 import type { Baseline } from '../../../analysis/stress/baseline';
@@ -19,6 +20,8 @@ export interface Weakness {
   readonly text: Translated;
   /** Why it matters, and what helps. */
   readonly advice?: Translated;
+  /** The advice as commands, which nobody has tried yet. */
+  readonly commands?: readonly Command[];
   /** The scenario that shows it. */
   readonly scenario?: Scenario;
 }

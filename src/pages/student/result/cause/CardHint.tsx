@@ -15,13 +15,14 @@ interface Props {
   readonly canGoBack: boolean;
 }
 
-export function CardHint({ hint: { nudge, text, commands, undoBefore }, shown, canGoBack }: Props) {
+export function CardHint({ hint: { nudge, text, commands, undoBefore, isTold }, shown, canGoBack }: Props) {
   const t = useMessages(causeMessages);
+  const isNudgeEnough = isTold && nudge !== undefined && nudge.en !== text.en;
 
   return (
     <div className={styles.hint} data-repair={shown}>
       {nudge?.en !== text.en && <Sentence text={nudge} />}
-      {canGoBack && undoBefore ? <p>{t.onlyBack}</p> : <Sentence text={text} />}
+      {canGoBack && undoBefore ? <p>{t.onlyBack}</p> : !isNudgeEnough && <Sentence text={text} />}
       {shown === 'command' && [...commands.entries()].map(([at, command]) => <CommandLine key={at} {...command} />)}
     </div>
   );
