@@ -59,6 +59,9 @@ async function provenFix(lab: Lab, world: World, weakness: Weakness): Promise<Co
   let after: World | null = world;
   for (const { machine, text } of weakness.commands ?? []) {
     const command = nativeIn(world, { machine, text: await respell(text, world.tools) });
+    // Where crm has no equivalent, the command would install pcs. The advice in words is better.
+    if (usesCrm(world, machine) && /\bpcs\b/.test(command.text)) return [];
+
     after = (await succeeds(after, command)) ? await tried(lab, after, command) : null;
     if (!after) return [];
     commands.push(command);
