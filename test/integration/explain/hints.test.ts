@@ -83,6 +83,6 @@ test("a hint's command first leaves the shell that the student is in", RELEASE_O
   const hint = publicViewOf(engine).lab?.hints.at(-1);
   expect([hint?.type, ...(hint?.thenType ?? [])].map((command) => command?.text)).toEqual([
     'exit',
-    expect.stringMatching(/delete nfs.*rm -f \/var\/lib\/iscsi_disks\/nfs.img/),
+    expect.stringMatching(/delete nfs\nrm -f \/var\/lib\/iscsi_disks\/nfs.img/),
   ]);
 });
