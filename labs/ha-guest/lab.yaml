@@ -85,13 +85,41 @@ hints:
     nudge: *login
     diagnosis: {ko: 에이전트는 클러스터의 노드 이름으로 접속하므로 그 이름의 호스트 키를 알고 있어야 합니다., en: 'The agent connects by the node name, so the host key must be known under that name.'}
     command: {machine: node1, type: ssh -o StrictHostKeyChecking=no node2 ssh -o StrictHostKeyChecking=no node1 true}
+  # A file in /etc/libvirt goes when the guest is undefined, so it is not worth copying.
+  - goal: managed
+    each: *nodes
+    when: >-
+      resources('VirtualDomain').map(r, r.parameters.config).exists(path, !inside(path, '/etc/libvirt')
+      && file('$node', path).contains('<name>shop</name>') && !['node1', 'node2'].all(n, file(n, path).contains('<name>shop</name>')))
+    nudge: &xml {ko: 두 노드에 게스트의 XML 파일이 있습니까?, en: Do both nodes have the guest's XML file?}
+    diagnosis: &not-copied {ko: 클러스터는 이 파일을 복사해 주지 않습니다., en: "The cluster doesn't copy this file."}
+    command:
+      machine: $node
+      type: |-
+        xml=fact(parameter('VirtualDomain', 'config'))
+        ssh fact('$node' == 'node1' ? 'node2' : 'node1') mkdir -p $(dirname $xml)
+        scp $xml fact('$node' == 'node1' ? 'node2' : 'node1'):$xml
+        pcs resource refresh
+  - goal: managed
+    each: *nodes
+    when: >-
+      size(resources('VirtualDomain')) == 0 && file('$node', '/etc/pacemaker/shop.xml').contains('<name>shop</name>')
+      && !['node1', 'node2'].all(n, file(n, '/etc/pacemaker/shop.xml').contains('<name>shop</name>'))
+    nudge: *xml
+    diagnosis: *not-copied
+    command:
+      machine: $node
+      type: >-
+        scp /etc/pacemaker/shop.xml fact('$node' == 'node1' ? 'node2' : 'node1'):/etc/pacemaker/
   - goal: managed
     each: *nodes
     when: >-
       'shop' in machines.$node.guests && ['node1', 'node2'].exists(n,
       !file(n, size(resources('VirtualDomain')) > 0 ? parameter('VirtualDomain', 'config') : '/etc/pacemaker/shop.xml').contains('<name>shop</name>'))
-    nudge: {ko: 두 노드에 게스트의 XML 파일이 있습니까?, en: Do both nodes have the guest's XML file?}
-    diagnosis: {ko: 클러스터는 이 파일을 복사해 주지 않습니다., en: "The cluster doesn't copy this file."}
+    nudge: *xml
+    diagnosis:
+      ko: 두 노드 모두에 파일이 필요하므로, 게스트의 정의를 /etc/pacemaker/shop.xml에 저장해 사용합니다.
+      en: Both nodes need the file, so save the guest's definition as /etc/pacemaker/shop.xml and use that.
     command:
       machine: $node
       type: |-

@@ -98,15 +98,15 @@ hints:
   - goal: [elect, serve]
     each: [node1, node2]
     when: >-
-      !machines.$node.units.keepalived.active
-      || !file('$node', '/etc/keepalived/keepalived.conf').contains('track_script')
-    nudge: &log {ko: $node에서 keepalived -t와 journalctl -u keepalived를 확인합니다., en: 'On $node, run keepalived -t and read journalctl -u keepalived.'}
+      !files('$node', '/etc/keepalived').contains('192.168.90.200') || !files('$node', '/etc/keepalived').contains('eth1')
+    nudge: &file {ko: $node에서 /etc/keepalived/keepalived.conf를 읽어 봅니다., en: Read /etc/keepalived/keepalived.conf on $node.}
     diagnosis:
-      ko: keepalived는 HAProxy를 추적하는 인스턴스와 함께 실행되어야 합니다. 이 명령은 설정을 새로 씁니다.
-      en: keepalived must run with an instance that tracks HAProxy. This rewrites the configuration.
+      ko: eth1에 192.168.90.200을 설정하는 인스턴스가 없으므로, 지금의 파일을 /root에 보관하고 새로 씁니다.
+      en: No instance puts 192.168.90.200 on eth1, so save the present file in /root and write a new one.
     command:
       machine: $node
       type: |-
+        cp /etc/keepalived/keepalived.conf /root/keepalived.conf.old
         cat > /etc/keepalived/keepalived.conf <<EOF
         global_defs {
             script_user root
@@ -131,6 +131,12 @@ hints:
         systemctl enable keepalived
         systemctl restart keepalived
         sleep 10
+  - goal: [elect, serve]
+    each: [node1, node2]
+    when: '!machines.$node.units.keepalived.active'
+    nudge: &log {ko: $node에서 keepalived -t와 journalctl -u keepalived를 확인합니다., en: 'On $node, run keepalived -t and read journalctl -u keepalived.'}
+    diagnosis: {ko: $node에서 keepalived가 실행되고 있지 않습니다., en: keepalived isn't running on $node.}
+    command: {machine: $node, type: systemctl enable --now keepalived; sleep 10}
   # Any ID will do if both nodes have it. A condition can't extract a number, so this compares their digits.
   - goal: [elect, serve]
     each: [node1, node2]
@@ -164,6 +170,19 @@ hints:
     nudge: {ko: 백업은 마스터가 살아 있다는 것을 어떻게 압니까?, en: How does the backup know that the master is alive?}
     diagnosis: {ko: 광고를 받지 못하는 백업은 마스터가 됩니다., en: A backup that gets no advertisements becomes master.}
     command: {machine: $node, type: iptables -I INPUT -p vrrp -j DROP; sleep 10}
+  - goal: serve
+    each: [node1, node2]
+    when: "!files('$node', '/etc/keepalived').matches(r'(?m)^[^#!\\n]*track_(script|process|file)')"
+    nudge: *file
+    diagnosis:
+      ko: 인스턴스가 아무 검사도 추적하지 않아, HAProxy가 멈춰도 주소를 계속 가집니다.
+      en: The instance tracks no check, so it keeps the address when HAProxy stops.
+    command:
+      machine: $node
+      type: |-
+        sed -i '/^vrrp_instance/i vrrp_script check_haproxy {\n    script "/usr/bin/systemctl is-active haproxy"\n    interval 2\n}' /etc/keepalived/keepalived.conf
+        sed -i '/virtual_router_id/a track_script {\n    check_haproxy\n}' /etc/keepalived/keepalived.conf
+        systemctl restart keepalived; sleep 10
   - {goal: serve, each: [node1, node2], when: *closed, nudge: *rules, diagnosis: *protocol, command: *open}
   - goal: serve
     each: [node1, node2]
