@@ -74,6 +74,19 @@ goals:
 
 hints:
   - goal: corosync
+    each: *nodes
+    when: file('$node', '/etc/corosync/corosync.conf').matches(r'(?m)^\s*logger_subsys')
+    nudge: {ko: $node의 corosync.conf에서 logger_subsys를 찾아봅니다., en: Look for logger_subsys in corosync.conf on $node.}
+    diagnosis:
+      ko: logger_subsys 블록은 서브시스템 하나의 로그 설정을 따로 정하므로, 모두 같은 설정을 따르도록 지웁니다.
+      en: A logger_subsys block gives one subsystem its own log settings, so delete it.
+    command:
+      machine: $node
+      type: |-
+        sed -i '/^\s*logger_subsys/,/}/d' /etc/corosync/corosync.conf
+        pcs cluster sync
+        pcs cluster reload corosync
+  - goal: corosync
     nudge: {ko: 두 노드에서 corosync.conf의 logging 섹션을 읽어 봅니다., en: Read the logging section of corosync.conf on both nodes.}
     diagnosis:
       ko: to_syslog와 to_logfile, logfile을 설정하고, 파일을 배포한 뒤 다시 읽게 합니다.

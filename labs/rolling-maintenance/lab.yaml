@@ -112,26 +112,30 @@ hints:
     command: {machine: node1, type: lab answer predict none}
   - {goal: node3, each: *nodes, when: *out, nudge: *offline, diagnosis: *start, command: *start-it}
   - {goal: node3, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
-  - {goal: node3, when: "!file('node3', '/proc/version').contains('5.14.0-299')", nudge: &uname {ko: 각 노드에서 uname -r을 확인합니다., en: Check uname -r on each node.}, diagnosis: &update {ko: 새 커널을 설치하고 노드를 비운 다음 재부팅합니다., en: 'Install the new kernel, empty the node, and reboot it.'}, command: {machine: node3, type: dnf -y update kernel && pcs node standby --wait && reboot}}
+  - {goal: node3, when: "!file('node3', '/proc/version').contains('5.14.0-299') && size(machines.node3.cluster.members) == 3", nudge: &uname {ko: 각 노드에서 uname -r을 확인합니다., en: Check uname -r on each node.}, diagnosis: &update {ko: 새 커널을 설치하고 노드를 비운 다음 재부팅합니다., en: 'Install the new kernel, empty the node, and reboot it.'}, command: {machine: node3, type: dnf -y update kernel && pcs node standby --wait && reboot}}
   - {goal: node2, each: *nodes, when: *out, nudge: *offline, diagnosis: *start, command: *start-it}
   - {goal: node2, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
-  - {goal: node2, when: "!file('node2', '/proc/version').contains('5.14.0-299')", nudge: *uname, diagnosis: *update, command: {machine: node2, type: dnf -y update kernel && pcs node standby --wait && reboot}}
+  - {goal: node2, when: "!file('node2', '/proc/version').contains('5.14.0-299') && size(machines.node2.cluster.members) == 3", nudge: *uname, diagnosis: *update, command: {machine: node2, type: dnf -y update kernel && pcs node standby --wait && reboot}}
   - {goal: node1, each: *nodes, when: *out, nudge: *offline, diagnosis: *start, command: *start-it}
   - {goal: node1, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
-  - {goal: node1, when: "!file('node1', '/proc/version').contains('5.14.0-299')", nudge: *uname, diagnosis: *update, command: {machine: node1, type: dnf -y update kernel && pcs node standby --wait && reboot}}
+  - {goal: node1, when: "!file('node1', '/proc/version').contains('5.14.0-299') && size(machines.node1.cluster.members) == 3", nudge: *uname, diagnosis: *update, command: {machine: node1, type: dnf -y update kernel && pcs node standby --wait && reboot}}
 
   - goal: quorum
-    nudge: {ko: 앞 노드가 합류하기 전에 다음 노드를 재부팅했습니까?, en: Did you reboot a node before the previous one had rejoined?}
-    diagnosis:
+    each: *nodes
+    when: &in machines.$node.cluster.running
+    nudge: &rejoined {ko: 앞 노드가 합류하기 전에 다음 노드를 재부팅했습니까?, en: Did you reboot a node before the previous one had rejoined?}
+    diagnosis: &go-back
       ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
       en: Once this goal is broken, only going back to before that moment restores it.
-    command: {machine: node1, type: pcs status}
+    command: &status {machine: $node, type: pcs status}
+  - {goal: quorum, nudge: *rejoined, diagnosis: *go-back, command: &uptime {machine: node2, type: uptime}}
   - goal: service
-    nudge: {ko: 노드를 비울 때 web을 넘겨받을 노드가 있었습니까?, en: Was there a node to take web over when you emptied its node?}
-    diagnosis:
-      ko: 이 목표는 한 번 어기면 고칠 수 없으므로, 어기기 전으로 되돌려야 합니다.
-      en: Once this goal is broken, only going back to before that moment restores it.
-    command: {machine: node1, type: pcs status}
+    each: *nodes
+    when: *in
+    nudge: &emptied {ko: 노드를 비울 때 web을 넘겨받을 노드가 있었습니까?, en: Was there a node to take web over when you emptied its node?}
+    diagnosis: *go-back
+    command: *status
+  - {goal: service, nudge: *emptied, diagnosis: *go-back, command: *uptime}
   - goal: [power, weaknesses]
     each: [node1, node2, node3]
     when: machines.$node.units['httpd'].enabled
