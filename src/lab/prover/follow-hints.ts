@@ -15,6 +15,8 @@ import { originOf, startOf } from '../worlds/start-of';
 
 /** A path of more hints than this counts as a loop. */
 export const HINTS_MAX = 60;
+/** So do this many in a row that were each given before, with the same verdicts. One alone may be needed again, as a save is. */
+const REPEATS_MAX = 5;
 
 /** A lab without hints has cards, so the diagnosis needn't lead all the way. */
 export const promisesHints = ({ hasHints, hints, findsCauses }: Lab): boolean =>
@@ -67,6 +69,8 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
   const first = world;
   let former = '';
   let wasReset = false;
+  const situations = new Set<string>();
+  let repeats = 0;
   for (let typed = 0; ; typed++) {
     const unmet = await unmetVisibleGoals(lab, world);
     const open = unmet.at(ask);
@@ -90,9 +94,12 @@ export async function followHints(lab: Lab, start: World, ask: 0 | -1): Promise<
     const line = command
       ? `${command.machine}# ${command.text}`
       : `${ladder?.command?.machine}# ${ladder?.command?.type}`;
-    if (!command || line === former || typed === HINTS_MAX)
+    const situation = JSON.stringify([line, unmet]);
+    repeats = situations.has(situation) ? repeats + 1 : 0;
+    if (!command || line === former || typed === HINTS_MAX || repeats === REPEATS_MAX)
       return { typed, stuck: { ...place, ...HINTS.useless(line, goal, reason) } };
     former = line;
+    situations.add(situation);
     world = await placed(place, () => typistOf(lab)(world, command));
   }
 }

@@ -402,11 +402,12 @@ class Prover {
     if (!promisesHints(this.lab) || !this.log.wants('hints')) return;
     // If even the solution fails, the fault lies with a check and not with the hints.
     if ((await this.#solve(this.lab.solutions[0] as Script)).length > 0) return;
-    const ways = [await follow(this.lab, world, 0), await follow(this.lab, world, -1)];
+    const byFirst = await follow(this.lab, world, 0);
+    const ways = byFirst.stuck ? [byFirst] : [byFirst, await follow(this.lab, world, -1)];
     this.#find(
       'hints',
       { en: `hints lead from ${from.en} to every goal`, ko: `${from.ko}에서 힌트를 따르면 모든 목표를 이룹니다` },
-      ways.flatMap(({ stuck }) => stuck ?? []).slice(0, 1),
+      ways.flatMap(({ stuck }) => stuck ?? []),
       {
         detail: `${Math.max(...ways.map(({ typed }) => typed))} typed`,
         about: inBoth((language) => from[language] + this.whose),
