@@ -295,7 +295,7 @@ hints:
       && !cib('node1', "//primitive[@type='booth-site']")
     nudge: *resource
     diagnosis: {ko: node1의 클러스터에 Booth 리소스가 없습니다., en: The cluster of node1 has no Booth resource.}
-    command: {machine: node1, type: pcs booth create ip $(grep ^site /etc/booth/booth.conf | head -1 | cut -d= -f2)}
+    command: {machine: node1, type: pcs booth create ip "$(grep ^site /etc/booth/booth.conf | head -1 | tr -dc 0-9.)"}
   - goal: [booth, service]
     when: >-
       machines.node3.site.boothConf != '' && machines.node3.site.booth + machines.node4.site.booth == ''
@@ -309,7 +309,7 @@ hints:
       && !cib('node3', "//primitive[@type='booth-site']")
     nudge: *resource
     diagnosis: {ko: node3의 클러스터에 Booth 리소스가 없습니다., en: The cluster of node3 has no Booth resource.}
-    command: {machine: node3, type: pcs booth create ip $(grep ^site /etc/booth/booth.conf | tail -1 | cut -d= -f2)}
+    command: {machine: node3, type: pcs booth create ip "$(grep ^site /etc/booth/booth.conf | tail -1 | tr -dc 0-9.)"}
   - goal: [booth, service]
     when: >-
       machines.node5.site.boothConf != '' && machines.node5.site.booth + machines.node6.site.booth == ''
@@ -323,7 +323,7 @@ hints:
       && !cib('node5', "//primitive[@type='booth-site']")
     nudge: *resource
     diagnosis: {ko: node5의 클러스터에 Booth 리소스가 없습니다., en: The cluster of node5 has no Booth resource.}
-    command: {machine: node5, type: pcs booth create ip $(grep ^arbitrator /etc/booth/booth.conf | cut -d= -f2)}
+    command: {machine: node5, type: pcs booth create ip "$(grep ^arbitrator /etc/booth/booth.conf | tr -dc 0-9.)"}
   - goal: [booth, service, first-site, second-site]
     each: [node1, node2, node3, node4, node5, node6]
     when: machines.$node.site.boothStale && cib('$node', "//primitive[@type='booth-site']")
