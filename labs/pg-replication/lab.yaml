@@ -100,6 +100,17 @@ hints:
           rm -rf data && mv fresh data'
         pcs resource cleanup
         sleep 20
+  - goal: [managed, device]
+    when: size(resources('pgsql')) > 0 && size(resources('stonith')) == 0
+    nudge: {ko: pcs stonith config를 확인합니다., en: Check pcs stonith config.}
+    diagnosis:
+      ko: 펜스 장치가 없어졌으므로 다시 만듭니다.
+      en: The fence device is gone, so create it again.
+    command:
+      machine: node1
+      type: |-
+        pcs stonith create fence fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_list=node1,node2 pcmk_delay_base='node1:5s;node2:0s'
+        sleep 40
   - goal: managed
     each: *nodes
     when: machines.$node.units.postgresql.enabled || machines.$node.units.postgresql.active
