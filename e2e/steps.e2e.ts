@@ -69,7 +69,9 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   const runbook = readFileSync(await (await saved).path(), 'utf8');
   expect(runbook.split(ADDRESS)).toHaveLength(2);
   expect(runbook).not.toContain('resource delete');
-  expect(runbook).toMatch(/# CAUTION: .*node1 lost power.*\nhost# virsh destroy node1/);
+  expect(runbook).toMatch(/# CAUTION: While fencing is disabled.*\nnode1# pcs property set stonith-enabled=false/);
+  // node1 is on again at the end, so its power cut has no caution.
+  expect(runbook).toMatch(/--wait\nhost# virsh destroy node1/);
 });
 
 test('a question comes before its result, and a practised command has no buttons', async ({ page }, info) => {
