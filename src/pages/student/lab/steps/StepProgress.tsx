@@ -38,7 +38,7 @@ export function StepProgress({ steps, hasOverview, open, furthest, onOpen, extra
 
   return (
     <MenuButton
-      label={t.stepsAt(open + 1, steps.length)}
+      label={(isInPart ? t.sectionsAt : t.stepsAt)(open + 1, steps.length)}
       title={t.steps}
       className={`step-progress ${styles.progress}`}
       items={items}
