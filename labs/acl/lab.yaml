@@ -16,8 +16,8 @@ tolerated: [fencing-disabled]
 goals:
   - id: account
     text:
-      ko: node4에 haclient 그룹에 속한 사용자 cluster-monitor가 있고, 암호는 readworld입니다.
-      en: node4 has the user cluster-monitor in the group haclient, with the password readworld.
+      ko: node4에 haclient 그룹에 속한 사용자 cluster-monitor가 있고, 셸에 로그인할 수 있으며, 암호는 readworld입니다.
+      en: node4 has the user cluster-monitor in the group haclient, with a login shell and the password readworld.
     checks:
       - each: [node4]
         holds: &exists file('$node', '/etc/passwd').contains('\ncluster-monitor:')
@@ -28,6 +28,10 @@ goals:
       - each: [node4]
         holds: &member inGroup('$node', 'cluster-monitor', 'haclient')
         otherwise: &no-member {ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다., en: 'On $node, cluster-monitor is not in the group haclient.'}
+      - &shell-on-node4
+        each: [node4]
+        probe: &shell {machine: $node, run: su - cluster-monitor -c 'echo welcome', shows: welcome}
+        otherwise: &no-shell {ko: $node의 cluster-monitor 계정으로는 셸에 로그인할 수 없습니다., en: 'On $node, the account cluster-monitor gets no login shell.'}
 
   - id: role
     text:
@@ -57,6 +61,7 @@ goals:
     checks:
       - holds: &user file('node4', '/etc/passwd').contains('\ncluster-monitor:')
         otherwise: &nobody {ko: node4에 cluster-monitor 계정이 없습니다., en: node4 has no account cluster-monitor.}
+      - *shell-on-node4
       - probe: {machine: node4, run: 'whole=$(cibadmin -Q | wc -l); test $whole -gt 0 -a $whole = "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)"'}
         otherwise:
           ko: cluster-monitor가 CIB의 일부 또는 전부를 읽지 못합니다.
@@ -68,6 +73,7 @@ goals:
       en: Every change that cluster-monitor attempts is refused.
     checks:
       - {holds: *user, otherwise: *nobody}
+      - *shell-on-node4
       - probe:
           machine: node4
           run: su - cluster-monitor -c "crm_attribute --name maintenance-mode --update true" 2>&1 | cat
@@ -125,6 +131,7 @@ goals:
       - {each: &others [node1, node2, node3], holds: *exists, otherwise: *no-user}
       - {each: *others, holds: *password, otherwise: *no-password}
       - {each: *others, holds: *member, otherwise: *no-member}
+      - {each: *others, probe: *shell, otherwise: *no-shell}
 
   - id: service
     guard: true
@@ -156,6 +163,14 @@ hints:
     nudge: *id
     diagnosis: &group-why {ko: usermod -aG로 기존 계정을 그룹에 추가합니다., en: usermod -aG adds an existing account to a group.}
     command: &group {machine: $node, type: usermod -aG haclient cluster-monitor}
+  - goal: account
+    each: [node4]
+    when: &shell-if >-
+      file('$node', '/etc/passwd').contains('\ncluster-monitor:')
+      && !file('$node', '/etc/passwd').matches('(?m)^cluster-monitor:.*/r?(ba)?sh$')
+    nudge: &shell-look {ko: $node에서 getent passwd cluster-monitor의 마지막 필드를 확인합니다., en: Check the last field of getent passwd cluster-monitor on $node.}
+    diagnosis: &shell-why {ko: 운영자가 명령을 입력하려면 로그인 셸이 필요합니다. usermod -s로 지정합니다., en: The operators need a login shell to type commands. usermod -s sets it.}
+    command: &set-shell {machine: $node, type: usermod -s /bin/bash cluster-monitor}
 
   - goal: role
     when: cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@kind='write']")
@@ -195,6 +210,7 @@ hints:
     diagnosis: &enable-why {ko: ACL은 활성화해야 적용됩니다., en: ACLs have no effect until they are enabled.}
     command: &enable {machine: node4, type: pcs acl enable}
 
+  - {goal: reads, each: [node4], when: *shell-if, nudge: *shell-look, diagnosis: *shell-why, command: *set-shell}
   - goal: reads
     when: cib('node4', "//acl_role[@id='monitor-ro']/acl_permission[@kind='deny']")
     nudge: *permits
@@ -217,6 +233,7 @@ hints:
     command: {machine: node4, type: pcs acl permission add monitor-ro read xpath /cib}
   - {goal: reads, when: "cib('node4', \"//acl_target[(@name|@id[not(../@name)])='cluster-monitor'][not(role/@id='monitor-ro')]\")", nudge: *roles, diagnosis: *assign-why, command: *assign}
 
+  - {goal: refused, each: [node4], when: *shell-if, nudge: *shell-look, diagnosis: *shell-why, command: *set-shell}
   - goal: refused
     each: [node1, node2, node3, node4]
     when: inGroup('$node', 'cluster-monitor', 'wheel')
@@ -265,6 +282,7 @@ hints:
     command: {machine: $node, type: adduser -G haclient cluster-monitor && echo readworld | passwd --stdin cluster-monitor}
   - {goal: everywhere, each: *others, when: *passwd-if, nudge: *passwd-look, diagnosis: *passwd-why, command: *passwd}
   - {goal: everywhere, each: *others, when: *group-if, nudge: *id, diagnosis: *group-why, command: *group}
+  - {goal: everywhere, each: *others, when: *shell-if, nudge: *shell-look, diagnosis: *shell-why, command: *set-shell}
 
   - goal: service
     when: property('maintenance-mode').matches('(?i)^(true|on|yes|y|1)$')

@@ -23,3 +23,11 @@
 - says: web must keep running under the cluster's control
   append: node4# pcs resource unmanage web
   fails: service
+
+- says: and a login shell
+  append: node2# usermod -s /sbin/nologin cluster-monitor
+  fails: everywhere
+
+- says: a login shell
+  append: node4# usermod -s /sbin/nologin cluster-monitor
+  fails: account
