@@ -101,7 +101,7 @@ export class TileBoard {
       moments.length > 1
         ? { trial, title, moments, awaited: isUnscored ? undefined : this.#trial(trial).promise }
         : undefined;
-    const outcome = (isUnscored ? unscoredOutcome : passedOutcome)(this.#trial(trial), slot.plan.picture, moments);
+    const outcome = this.#outcomeOfPass(this.#trial(trial), slot, moments, isUnscored);
     slot.passed = { ...outcome, downtimeMs, isUnscored, replay };
   }
 
@@ -121,6 +121,13 @@ export class TileBoard {
 
   #slotsOf({ id }: Trial): Slot[] {
     return this.#slots.filter(({ plan }) => plan.trials.includes(id));
+  }
+
+  #outcomeOfPass(trial: Trial, { plan }: Slot, moments: Attempt['moments'], isUnscored?: true) {
+    if (!isUnscored) return passedOutcome(trial, plan.picture, moments);
+
+    const amidEarlier = this.#trials.some(({ stillWorks }) => stillWorks);
+    return unscoredOutcome(trial, plan.picture, moments, amidEarlier);
   }
 
   /** Of equals, the lab's first trial is shown. */
@@ -146,7 +153,7 @@ export class TileBoard {
       if (!this.#isWorst(slot, trial.id, 0)) continue;
 
       const { moments, isUnscored } = attempt;
-      const outcome = (isUnscored ? unscoredOutcome : passedOutcome)(trial, slot.plan.picture, moments);
+      const outcome = this.#outcomeOfPass(trial, slot, moments, isUnscored);
       slot.passed = { ...outcome, downtimeMs: 0, isUnscored, replay: replayOf(attempt) };
     }
   }

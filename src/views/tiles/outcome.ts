@@ -71,7 +71,11 @@ function measuredPass(trial: Trial, picture: FaultPicture, moments: Moments): Ou
     return { outcome: OUTCOMES.back(secondsOf(downtime.ms)), outageMs: downtime.ms };
   }
 
-  const fenced = account.fencings.filter(({ state }) => state === 'done').map(({ target }) => target);
+  return fencedIn(account, picture);
+}
+
+function fencedIn({ fencings }: Account, picture: FaultPicture): Outcome | undefined {
+  const fenced = fencings.filter(({ state }) => state === 'done').map(({ target }) => target);
   return fenced.length > 0 && picture !== 'repair' ? { outcome: OUTCOMES.fenced(fenced) } : undefined;
 }
 
@@ -110,14 +114,26 @@ export function passedOutcome(trial: Trial, picture: FaultPicture, moments: Mome
 export const recoveredOutcome = (trial: Trial, picture: FaultPicture, fault: Moments, whole: Moments): Outcome =>
   passedOutcome(trial, picture, accountOfRun(fault).down.length > 0 ? whole : fault);
 
-/** Of a trial that didn't fail on unfinished work: only what was measured. */
-export function unscoredOutcome(trial: Trial, picture: FaultPicture, moments: Moments): Outcome {
+/** A service that never ran has no outage, so a measured recovery would be that of the others alone. */
+function lacksService(moments: Moments): boolean {
+  const { services } = sightingsOf(endOf(moments), moments.slice(0, -1).reverse()).observation;
+  return services.some(({ service, problem }) => problem && !service.isDisabled);
+}
+
+/**
+ * Of a trial that didn't fail on unfinished work: only what was measured. `amidEarlier`: the lab began with services of
+ * earlier work, which recover even if its own doesn't exist yet.
+ */
+export function unscoredOutcome(trial: Trial, picture: FaultPicture, moments: Moments, amidEarlier: boolean): Outcome {
   if (trial.weaknesses || isSearch(trial, picture) || claimsNoFault(picture)) return { outcome: OUTCOMES.unjudged };
 
-  const outage = lastingOutage(moments);
-  if (outage) return { outcome: harmOf(accountOfRun(moments)) ?? outage };
+  const account = accountOfRun(moments);
+  const damage = harmOf(account) ?? lastingOutage(moments);
+  if (damage) return { outcome: damage };
 
-  return measuredPass(trial, picture, moments) ?? { outcome: OUTCOMES.unjudged };
+  const mayBeOthers = amidEarlier || lacksService(moments);
+  const measured = mayBeOthers ? fencedIn(account, picture) : measuredPass(trial, picture, moments);
+  return measured ?? { outcome: OUTCOMES.unjudged };
 }
 
 /** The machines whose fencing has ended the trial. */

@@ -179,6 +179,24 @@ describe('unfinished work', () => {
     expect((await tested(labWith({ promises }), world)).tiles[0]).toMatch(/^A full restart: unjudged, back in \d+ s$/);
   });
 
+  test('isn’t credited with the others’ recovery while a service runs nowhere', PATIENT, async () => {
+    const promises = [{ id: 'boot', keepsGoals: 'all', under: ['restart'] }];
+    const broken = 'pcs resource create db systemd:mysqld --force; crm_resource --wait';
+    const world = await typed(pair, `pcs cluster enable --all; ${broken}`);
+
+    expect((await tested(labWith({ promises }), world)).tiles[0]).toBe('A full restart: unjudged, can’t tell');
+  });
+
+  test('isn’t credited with the recovery of the services that its lab began with', PATIENT, async () => {
+    const lab = labWith({ promises: [{ id: 'boot', keepsGoals: 'all', under: ['restart'] }] });
+    const guard = { text: 'Earlier', guard: true, checks: [{ stillWorks: { except: [] } }] };
+    const earlier = tinyLab([...UNMET, guard]).exam.filter(({ stillWorks }) => stillWorks);
+    const world = await typed(pair, 'pcs cluster enable --all');
+
+    const { tiles } = await tested({ ...lab, exam: [...lab.exam, ...earlier] }, world);
+    expect(tiles[0]).toBe('A full restart: unjudged, can’t tell');
+  });
+
   test('is told that its service stayed down, though the trial doesn’t check for that', PATIENT, async () => {
     const actions = [{ powerOff: 'node1' }, { powerOff: 'node2' }];
     const exam = [{ id: 'a', title: 'Lenient', do: actions, expect: [{ holds: 'true', text: 'E', within: 20 }] }];
