@@ -60,6 +60,8 @@ export interface LabView extends LabDisplay {
   readonly hints: readonly Hint[];
   /** The work is finished or time is up, but the verdicts are not there yet. */
   readonly isGrading?: boolean;
+  /** A typed command has changed something since the verdicts, and new ones are on their way. */
+  readonly isRechecking?: boolean;
   /** When a running exam ends by the real clock, in ms since 1970. */
   readonly endsAt?: number;
   readonly withheld?: Withheld;

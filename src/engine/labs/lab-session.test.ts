@@ -68,3 +68,27 @@ test('the goals are graded again when one was latched, although nothing else has
     await expect.poll(gradedLater, { timeout: 30_000 }).toBe(world);
   }
 });
+
+test('the verdicts are marked as being rechecked after a typed change, but not after the cluster’s own', async () => {
+  const session = new LabSession(
+    fakeLabs,
+    { ...realWallClock(), now: () => 1 },
+    () => {},
+    () => {},
+  );
+  await session.open('names');
+  await session.grade(named(''));
+
+  const [before, after] = [named('a'), named('ab')];
+  session.watch(before);
+  expect(session.view?.isRechecking).toBeUndefined();
+
+  session.noteChange({ machine: 'node1', line: 'hostname ab', before, after });
+  session.watch(after);
+  expect(session.view?.isRechecking).toBe(true);
+
+  const grading = session.grade(after);
+  expect(session.view?.isRechecking).toBe(true);
+  await grading;
+  expect(session.view?.isRechecking).toBeUndefined();
+});

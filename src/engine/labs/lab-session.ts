@@ -68,6 +68,9 @@ export class LabSession {
   #lastChange = 0;
   #lastKey = Number.NEGATIVE_INFINITY;
   #grading = false;
+  /** How many changes typed commands have made, and how many of them the verdicts take in. */
+  #typedChanges = 0;
+  #gradedChanges = 0;
   #playback: Playback | null = null;
 
   /** `changed` is called when `view` changes, `latch` when latched goals are met for the first time. */
@@ -109,9 +112,15 @@ export class LabSession {
       deadline: latest?.deadline,
       isGrading: latest?.handedIn !== undefined && world?.lab?.handedIn === undefined,
       verdicts: this.#trials.complete(this.#verdicts),
+      ...(this.#isRechecking && { isRechecking: true }),
       ticks: this.#ticks?.view,
       hints: this.#hints,
     };
+  }
+
+  /** The cluster's own activity is graded too, but too often to be announced. */
+  get #isRechecking(): boolean {
+    return this.#gradedChanges < this.#typedChanges && (this.#grading || this.#firstChange > 0);
   }
 
   /** The world that the verdicts on screen are about. */
@@ -194,6 +203,7 @@ export class LabSession {
   }
 
   noteChange(change: Change): void {
+    this.#typedChanges++;
     this.#ticks?.note(change);
   }
 
@@ -209,6 +219,7 @@ export class LabSession {
     this.#grading = true;
     this.#firstChange = 0;
     this.#lastGraded = world;
+    const changes = this.#typedChanges;
     // A student who starts typing at once should still learn where they stand.
     const pause = inSlices(this.#wallClock, this.#verdicts.length > 0 ? () => this.#yieldToTyping() : undefined);
     let trials: Promise<void>;
@@ -216,6 +227,7 @@ export class LabSession {
       const verdicts = await (lab.gradeQuickly?.(world, pause) ?? lab.grade(world, pause));
       if (this.#lab !== lab || this.#lastGraded !== world) return;
       this.#accept(lab, verdicts, world);
+      this.#gradedChanges = changes;
       trials = this.#trials.request(world, verdicts, () => lab.grade(world, inSlices(this.#wallClock)));
       this.#updateTicks();
       await this.#refreshHints(lab, world);

@@ -3,7 +3,7 @@ import { awaitsGrading, shownVerdicts } from '../../../lab/grading/display';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { useIsSlides } from '../stepped/use-part';
-import { isBrokenGuard, isScoreKnown, progressOf } from './goal-state';
+import { interruptedGoals, isBrokenGuard, isScoreKnown, progressOf } from './goal-state';
 import { labMessages } from './messages';
 
 /** The goals that are met and the points so far. */
@@ -18,12 +18,21 @@ export function GoalCount({ lab }: { lab: LabView }) {
   const score = scoreOf(lab.goals, shownVerdicts(lab), lab.trials, lab.exam);
   // Guards aren't counted, so a full count alone would read as finished.
   const broken = met === of ? lab.goals.filter((goal) => isBrokenGuard(goal, lab)).length : 0;
-  const goalCounts = [progress(met, of), ...(broken > 0 ? [t.brokenGuards(broken)] : [])];
+  // A goal keeps its tick, but the exercise doesn't begin until the slides' required goals hold again.
+  const interrupted = isSlides ? interruptedGoals(lab).filter(({ level }) => level === 'required').length : 0;
+  const goalCounts = [
+    progress(met, of),
+    ...(broken > 0 ? [t.brokenGuards(broken)] : []),
+    ...(interrupted > 0 ? [t.interruptedGoals(interrupted)] : []),
+  ];
   const counts = [...(lab.isDrill || lab.hasTasks ? [] : goalCounts), ...(hasPoints ? [t.points(score)] : [])];
 
   return (
-    <span className="goals-count" role="status">
-      {isScoreKnown(lab) ? counts.join(' · ') : t.checking}
-    </span>
+    <>
+      <span className="goals-count" role="status">
+        {isScoreKnown(lab) ? counts.join(' · ') : t.checking}
+      </span>
+      {lab.isRechecking && isScoreKnown(lab) && <span className="goals-rechecking">{t.checking}</span>}
+    </>
   );
 }

@@ -244,6 +244,24 @@ test('a full count says that a guard is broken', () => {
   expect(screen.getByRole('status')).toHaveTextContent('2 of 2 · 3/4 pts');
 });
 
+test('the count stays, and says so, while the goals are checked again', () => {
+  const { rerender } = render(<GoalCount lab={labWith(['built'], { isRechecking: true })} />);
+  expect(screen.getByRole('status')).toHaveTextContent('1 of 2');
+  expect(screen.getByText('Checking…')).toBeInTheDocument();
+
+  rerender(<GoalCount lab={labWith(['built'])} />);
+  expect(screen.queryByText('Checking…')).toBeNull();
+});
+
+test('the count on slides says that a ticked goal no longer holds', () => {
+  const { view } = useSession.getState();
+  onTestFinished(() => useSession.setState({ view }));
+  useSession.setState({ view: { ...view, labs: parts, labId: 'whole-course--lvm--slides' } });
+  render(<GoalCount lab={labWith(['broken', 'safe'], { ticks: [{ goal: 'built', kind: 'kept' }] })} />);
+
+  expect(screen.getByRole('status')).toHaveTextContent('2 of 2 · 1 not met right now');
+});
+
 test('slides unfold the goals of all their sections', async () => {
   const { view } = useSession.getState();
   onTestFinished(() => useSession.setState({ view }));
