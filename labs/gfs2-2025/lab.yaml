@@ -17,6 +17,8 @@ tolerated:
   - stays-off
   - false-fencing
   - {weakness: fail-count, resource: fence_scsi}
+  # The slides don't let the existing volume wait for lvmlockd. The text's caution does.
+  - {weakness: lost-at-boot, resource: ha_lvm_group}
 
 goals:
   - id: locking
