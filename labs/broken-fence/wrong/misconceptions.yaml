@@ -11,11 +11,11 @@
   ko: >-
     펜싱을 수동으로 확인하면 `web`이 복구되므로 문제가 끝난 것 같습니다.
     그러나 아직 살아 있는 노드를 꺼졌다고 확인하면 데이터가 손상될 수 있고, 장치는 여전히 로그인하지 못합니다.
-    장치를 고치십시오.
+    장치를 고치지 않으면 다음 장애 때도 똑같이 복구가 막힙니다.
   en: >-
     Confirming the fencing by hand lets `web` recover, so the trouble seems over.
     But confirming a node that still runs can corrupt data, and the device still can't log in.
-    Repair the device.
+    Repair it, or the next failure will block recovery in the same way.
   explains: [device, fenced, service]
   attempts:
     - from: wrong/confirm.sh

@@ -8,7 +8,7 @@ wrong:
     attempt: {replace: {score=-INFINITY: score=-1000}}
     faults: [exam apart]
     fails: apart
-    says: a finite colocation score is only a preference
+    says: a finite score is only a preference
     seen:
       1-exam-apart: ['node2: 192.168.90.210', 'node2: 192.168.90.254']
     unseen:

@@ -5,6 +5,6 @@ wrong:
     attempt:
       replace: {colocation add B with A: order A then B}
     fails: together
-    says: an order only says when they start, and not where
+    says: an order says only when, not where
     seen:
       solved: ['node1: A .*Started node1', 'node1: B .*Started node2']
