@@ -8,7 +8,7 @@ const VOLATILE_FIELDS = new Set([
   'logins',
   'processes',
   'pid',
-  // A copy starts daemons such as watchdog anew, with the next free number.
+  // A copy starts daemons such as watchdog again, with the next free number.
   'mainPid',
   'nextPid',
   'nextJob',

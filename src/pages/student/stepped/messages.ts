@@ -32,7 +32,7 @@ const en = {
       'Your machines already meet these goals, which you must reach in the exercise itself. Take that work back, and try again.',
     broken: 'These must hold throughout the exercise, and don’t hold now. Repair that, and try again.',
     down: 'What you built earlier must go on working, and these don’t work now. Start or repair them, or delete what you no longer need. Then try again.',
-    outdated: 'This was checked before your latest commands. Try again to check anew.',
+    outdated: 'This was checked before your latest commands. Try again.',
     catchUp: 'Or begin it at its checkpoint',
   },
   goOn: {
