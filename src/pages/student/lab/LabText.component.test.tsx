@@ -71,7 +71,7 @@ const press = (name: string | RegExp) => userEvent.click(button(name));
 
 async function openAt(item: RegExp, lab = labWith(['safe'])) {
   const view = render(<LabText lab={lab} />);
-  await press(/^All steps/);
+  await press(/^(All steps|Section \d)/);
   await userEvent.click(await screen.findByRole('menuitem', { name: item }));
   return view;
 }
