@@ -10,12 +10,13 @@ import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { Customers, DataCopy } from '../../world/orders';
 import type { World } from '../../world/world';
-import { defaultPort, socketsOf } from '../judge/listeners';
+import { socketsOf } from '../judge/listeners';
 import type { Observation, ServiceState } from '../judge/observe';
 import { storageAt } from '../judge/request';
 import { directoriesOf } from '../judge/services';
 import { hasForeignTable, ORDERS, orderTablesIn, orderText } from './contents';
 import { copiesOf } from './copies';
+import { addressOf, serversOf } from './servers';
 
 export type Shop = Pick<Customers, 'service' | 'place'>;
 
@@ -65,25 +66,6 @@ export function findShop(observation: Observation): Shop | undefined {
   return shops.find(({ place }) => place.kind !== 'files') ?? shops[0];
 }
 
-const addressOf = ({ addresses }: Observation, id: string) =>
-  addresses.find(({ owner, answers }) => owner === id || answers.some(({ service }) => service === id));
-
-/** The judge's one client reaches only one side of a split, so its verdict doesn't speak for the other. */
-function serversOf(observation: Observation, { service }: Shop): Machine[] {
-  const state = observation.services.find((each) => each.service.id === service);
-  if (!state) return [];
-
-  // The judge excuses a server or an address that was disabled on purpose, but customers still need it.
-  if (state.service.disabled.some(({ type, address }) => address || defaultPort(type))) return [];
-
-  const address = addressOf(observation, service);
-  const holders = state.holders.filter((name) => !address || address.holders.includes(name));
-  if (!state.isUp && holders.length < 2 && (address?.holders.length ?? 0) < 2) return [];
-
-  const answering = state.isUp ? (address?.answers.flatMap(({ machine }) => machine ?? []) ?? []) : [];
-  return [...new Set([...holders, ...answering])].flatMap((name) => entryOf(observation.world.machines, name) ?? []);
-}
-
 function openFiles(copy: WorldCopy, { place }: Shop, { name }: Machine): OrderSession[] {
   const directory = parentPath(place.directory);
   const machineIn = (world: World) => entryOf(world.machines, name) as Machine;
@@ -128,7 +110,7 @@ function openTable(copy: WorldCopy, shop: Shop, server: Machine, observation: Ob
 /** Sessions are reopened for each round, so that all the customers' state is in the world. */
 export function openSessions(copy: WorldCopy, observation: Observation, shop: Shop): (OrderSession | Untried)[] {
   const open = shop.place.kind === 'files' ? openFiles : openTable;
-  return serversOf(observation, shop).flatMap((server) => open(copy, shop, server, observation));
+  return serversOf(observation, shop.service).flatMap((server) => open(copy, shop, server, observation));
 }
 
 /** The copies below the nodes that take orders, and those of PostgreSQL's standbys. */
