@@ -82,10 +82,8 @@ test('a cancelled command is never typed', () => {
 
 test.each([
   [['\r'], ['date', '\r']],
-  [
-    ['\r', '\x03'],
-    ['\x03', 'date'],
-  ],
+  [['\r', '\x03'], ['\x03']],
+  [['\x03'], ['\x03']],
   [
     ['y', '\r'],
     ['y', '\r', 'date'],

@@ -110,8 +110,13 @@ export class Typist {
   /** Call on any input. Returns false for an Enter that is meant for the lines that wait, and must not be sent. */
   passes(data: string): boolean {
     const isForLines = data === ENTER && this.isWaiting && this.#reader === null && !this.#hasTypedAhead;
-    if (isForLines || data === INTERRUPT) this.state.setState({ isEntered: isForLines });
-    if (isForLines) return false;
+    if (isForLines) {
+      this.state.setState({ isEntered: true });
+      return false;
+    }
+
+    // A real terminal drops what was typed ahead, too.
+    if (data === INTERRUPT) this.cancel();
 
     this.#hasTypedAhead = data !== INTERRUPT && !data.endsWith(ENTER);
     // The prompt on the screen no longer counts.
