@@ -9,14 +9,17 @@ import type { World } from '../world/world';
 /** A changed text in an open editor. */
 export interface EditorText {
   readonly content: string;
-  /** The machine and command that bring it back after a hang-up. Null if its recovery file can't be written. */
+  /** The machine and command that bring it back after a hang-up. Null if it leaves no recovery file. */
   readonly recovery: string | null;
 }
 
 /** The world with the files that the open editors leave when their terminals are closed. */
 export function withRecoveryFiles(world: World, table: ProcessTable): { world: World; texts: EditorText[] } {
   const editors = [...table.processes].filter(({ recoveryFiles, ending }) => recoveryFiles && !ending);
-  const texts: EditorText[] = [];
+  // crm keeps what isn't committed only in memory.
+  const texts = [...table.processes]
+    .filter(({ hasUncommittedChanges, ending }) => !ending && hasUncommittedChanges?.())
+    .map((): EditorText => ({ content: '', recovery: null }));
   if (editors.length === 0) return { world, texts };
 
   const kernel = new Kernel(world, {});

@@ -92,7 +92,9 @@ test('changes are pending work until they are committed', async () => {
 
   await type('primitive extra Dummy\r', 'ra\r');
   expect(pendingWorkIn(simulation.processes)).toEqual([{ kind: 'uncommitted', machine: 'node1' }]);
+  expect(simulation.editorTexts()).toMatchObject([{ recovery: null }]);
 
   await type('up\r', 'commit\r');
   expect(pendingWorkIn(simulation.processes)).toEqual([]);
+  expect(simulation.editorTexts()).toEqual([]);
 });
