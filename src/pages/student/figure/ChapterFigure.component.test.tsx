@@ -146,6 +146,17 @@ test('after a skip the other stops play, and the asked one stays covered', async
   expect(card()).toBeUndefined();
 });
 
+test('an answer is recorded once, though the reader leaves before its run arrives', async () => {
+  const release = holdNextRun();
+  const { unmount } = show();
+
+  await press('Yes');
+  unmount();
+  await release();
+
+  await waitFor(() => expect(useProgress.getState().marks.port).toEqual([true]));
+});
+
 test('an answer that comes before the run is graded when the run arrives', async () => {
   const release = holdNextRun();
   show();

@@ -12,6 +12,7 @@ import { recordAnswer, useProgress } from '../course/progress';
 import { Caption, type Verdict } from './Caption';
 import { ExplainerView } from './ExplainerView';
 import { Prediction } from './Prediction';
+import { runInBackground } from './run-queue';
 import { useFigure } from './use-figure';
 
 interface Props {
@@ -54,6 +55,15 @@ export function ChapterFigure({ explainer, isReference = false, isReview = false
   useEffect(() => {
     if (reading !== undefined) grade(reading);
   }, [reading]);
+
+  const gradeAfterLeaving = useEffectEvent(() => {
+    if (answer === undefined || verdict) return;
+
+    runInBackground({ explainer, value: asked }, (run) =>
+      recordAnswer(id, turn, isCorrectAnswer(gauge, answer, run.reading)),
+    );
+  });
+  useEffect(() => () => gradeAfterLeaving(), []);
 
   /** The control that had the focus is about to be hidden. */
   const focusNext = (find: () => HTMLElement | null | undefined) =>

@@ -44,3 +44,15 @@ export async function serveQueue(): Promise<void> {
 
   isBusy = false;
 }
+
+/** One run for a reader who has left its figure. */
+export function runInBackground(request: FigureRequest, onRun: (run: FigureRun) => void): void {
+  const leave = joinQueue({
+    next: () => ({ request, isShown: false }),
+    receive(_, result) {
+      leave();
+      if (!(result instanceof Error)) onRun(result);
+    },
+  });
+  void serveQueue();
+}
