@@ -150,6 +150,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     glance: async ({ branch, time, since }) =>
       (await import('./timeline/view-at')).snapshotAt(engine, branch, time, since),
     share: async () => (await import('./replay/shared-run')).shareRun(engine),
+    'run.lab': async ({ run }) => (await import('./replay/shared-run')).labOfRun(run),
     async replay({ run }) {
       await (await importedLabs()).list();
       return (await import('./replay/shared-run')).openRun(engine, run, factory);

@@ -99,6 +99,8 @@ export interface Requests {
   share: { params: null; answer: SharedRun };
   /** Replays a shared input log and installs the resulting world. */
   replay: { params: { run: string }; answer: OpenedRun };
+  /** The lab whose machines a run would replace. Null outside labs, or if the run can't be read. */
+  'run.lab': { params: { run: string }; answer: string | null };
   /** Results and lectures: the name of a request in class/requests.ts, followed by its parameters. */
   class: { params: readonly unknown[]; answer: unknown };
   /** Drills: the name of a request in drills/requests.ts, followed by its parameters. */
@@ -449,6 +451,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'timers',
   'glance',
   'share',
+  'run.lab',
   'class',
   'drill',
   'drill.ticket',

@@ -170,6 +170,18 @@ test('a link and a file open their own clusters, once each', async () => {
   expect(tab.files()).toEqual(['one', 'two']);
 });
 
+test('a link itself tells whose machines it would replace', async () => {
+  const tab = await openTab();
+  const labOfLink = async () => tab.ask('run.lab', { run: (await tab.ask('share', null)).run });
+  expect(await labOfLink()).toBeNull();
+
+  await tab.ask('lab.open', { lab: 'first-cluster' });
+  await tab.touch('one');
+  await tab.engine.undo();
+  expect(await labOfLink()).toBe('first-cluster');
+  expect(await tab.ask('run.lab', { run: 'damaged' })).toBeNull();
+});
+
 test('an embedded cluster is replaced by what it opens, and Undo leads back', async () => {
   const tab = await openTab(memoryStore(), { hasOneCluster: true });
   const bytes = new Uint8Array(await tab.ask('export', null));

@@ -74,6 +74,17 @@ export async function openRun(engine: Engine, run: string, factory: SimulationFa
   }
 }
 
+/** Opening a run that can't be read changes nothing, and says why. */
+export async function labOfRun(run: string): Promise<string | null> {
+  const link = await read(run).catch(() => undefined);
+  return link ? labAt(link.moment.branch.origin) : null;
+}
+
+function labAt(origin: Origin): string | null {
+  if ('from' in origin) return labAt(origin.from.branch.origin);
+  return 'world' in origin ? (origin.world.lab?.id ?? null) : origin.start.lab;
+}
+
 function timelineObserver(): ReplayObserver & { readonly branch: TimelineBranch } {
   const branch = new TimelineBranch();
   return { branch, onSimulation: ({ runtime }) => branch.continueWith(runtime) };

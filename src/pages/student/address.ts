@@ -143,7 +143,7 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
     (await import('./classroom/live/start')).startClass(address.get('join'));
   const run = address.get('run');
   if (!run) return;
-  if (address.has('ask') && !(await (await import('./embedding/confirm-run')).confirmRun(address.get('ask')))) return;
+  if (address.has('ask') && !(await (await import('./embedding/confirm-run')).confirmRun(run))) return;
   await (await import('./timeline/share')).openSharedRun(run);
   // The timeline tells whether the run was replayed exactly.
   showTimeline();

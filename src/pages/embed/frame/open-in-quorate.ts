@@ -1,7 +1,7 @@
 import { getMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
-import { latestView, sessionActions } from '../../shared/state/session';
+import { sessionActions } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { frameMessages } from './messages';
 
@@ -20,7 +20,7 @@ export async function openInQuorate(): Promise<void> {
 
   const fragment = new URLSearchParams({
     run: shared.run,
-    ask: latestView().labId ?? '',
+    ask: '',
     lang: useSettings.getState().language,
   });
   const { href } = new URL(`index.html#${fragment}`, location.href);

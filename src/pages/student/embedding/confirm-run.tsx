@@ -1,22 +1,23 @@
 import { createRoot } from 'react-dom/client';
 import { getMessages } from '../../messages';
-import { engineStarted } from '../../shared/state/engine';
+import { engine, engineStarted } from '../../shared/state/engine';
 import { latestView, useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
 import { embeddingMessages } from './messages';
 
 /** Whether the run of an embedded cluster may replace the work in its lab. A first visit has none, and isn't asked. */
-export async function confirmRun(labId: string | null): Promise<boolean> {
+export async function confirmRun(run: string): Promise<boolean> {
   // On a first visit the language is the link's. Storing it keeps it after a reload.
   const { language, set } = useSettings.getState();
   set({ language });
 
-  // Outside labs, it opens as a cluster of its own.
-  if (!labId) return true;
-
   const { outcome } = await engineStarted();
   if (outcome === 'fresh' && useSession.getState().actions === 0) return true;
+
+  // Outside labs, it opens as a cluster of its own.
+  const labId = await engine().ask('run.lab', { run });
+  if (!labId) return true;
 
   const title = latestView().labs.find(({ id }) => id === labId)?.title[language];
   const isConfirmed = await ask(title ?? labId);
