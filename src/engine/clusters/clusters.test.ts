@@ -175,10 +175,10 @@ test('a link itself tells whose machines it would replace', async () => {
   const labOfLink = async () => tab.ask('run.lab', { run: (await tab.ask('share', null)).run });
   expect(await labOfLink()).toBeNull();
 
-  await tab.ask('lab.open', { lab: 'first-cluster' });
+  await tab.labs.add({ files: LAB });
   await tab.touch('one');
   await tab.engine.undo();
-  expect(await labOfLink()).toBe('first-cluster');
+  expect(await labOfLink()).toMatch(/^note@/);
   expect(await tab.ask('run.lab', { run: 'damaged' })).toBeNull();
 });
 
