@@ -34,6 +34,8 @@ interface Cache {
   readonly savable: Contents;
   /** It has seen all that is on the disk, so what it lacks was deleted. */
   readonly isCurrent: boolean;
+  /** An error has made the mount read-only, so what it lacks will not leave the disk. */
+  readonly isReadOnly: boolean;
 }
 
 const savableRoots = weakMemoize((filesystem: Filesystem) =>
@@ -45,11 +47,12 @@ function cachesOf(machine: Machine, place: AnyPlace, path: string, filesystem: F
 
   return Object.values(machine.volumes ?? {})
     .filter(({ disk, failure }) => disk?.uuid === filesystem.signature.uuid && failure !== 'EIO')
-    .map(({ id, root, disk }) => ({
+    .map(({ id, root, disk, failure }) => ({
       machine: machine.name,
       contents: contentsBelow(root),
       savable: contentsBelow(hasClashed(filesystem, id) ? savableRoots(filesystem)(root, id) : root),
       isCurrent: disk?.generation === filesystem.generation && !filesystem.contention?.overwritten,
+      isReadOnly: failure === 'EROFS',
     }));
 }
 

@@ -38,14 +38,14 @@ export function lastOverwrite(world: World): OrderLoss | undefined {
   return { time: tear.time, how: 'overwritten', machine: tear.machine, cause: originOf(world, mount?.id ?? null) };
 }
 
+const cachesOf = (holdings: readonly Holding[]) => holdings.flatMap(({ caches }) => caches);
+
 /** The machine that has deleted an order in its cache. A stale cache may never have had it. */
-function deleterOf({ id, lastSeen, pendingLoss }: Order, holders: readonly Holding[]): string | undefined {
+function deleterOf({ id, lastSeen, pendingLoss }: Order, caches: Holding['caches']): string | undefined {
   const hadIt = (machine: string) =>
     lastSeen?.staleCaches?.includes(machine) || (pendingLoss?.how === 'removed' && pendingLoss.machine === machine);
 
-  return holders
-    .flatMap(({ caches }) => caches)
-    .find(({ contents, isCurrent, machine }) => !contents.has(id) && (isCurrent || hadIt(machine)))?.machine;
+  return caches.find(({ contents, isCurrent, machine }) => !contents.has(id) && (isCurrent || hadIt(machine)))?.machine;
 }
 
 function pendingLossOf(order: Order, holders: readonly Holding[], change: Change): OrderLoss | undefined {
@@ -53,7 +53,8 @@ function pendingLossOf(order: Order, holders: readonly Holding[], change: Change
   const isTorn = holders.some(({ isOverwritten }) => isOverwritten);
   const pendingLoss = isTorn && order.loss?.how === 'removed' ? order.loss : order.pendingLoss;
 
-  const deleter = deleterOf({ ...order, pendingLoss }, holders);
+  const writers = cachesOf(holders).filter(({ isReadOnly }) => !isReadOnly);
+  const deleter = deleterOf({ ...order, pendingLoss }, writers);
   if (deleter) return pendingLoss ?? lossIn(change, 'removed', deleter);
 
   const victim = holders.every(({ isDiscarding }) => isDiscarding) ? holders[0] : undefined;
@@ -84,7 +85,7 @@ function lossOf(order: Order, lastSeen: Sighting, change: Change): OrderLoss {
   if (order.pendingLoss) return order.pendingLoss;
 
   const torn = holdings.filter(({ isOverwritten }) => isOverwritten);
-  const deleter = deleterOf(order, torn);
+  const deleter = deleterOf(order, cachesOf(torn));
   if (deleter) return lossIn(change, 'removed', deleter);
 
   const overwrite = torn.length > 0 ? lastOverwrite(world) : undefined;

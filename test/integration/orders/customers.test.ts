@@ -73,6 +73,19 @@ node1# drbdadm connect r0; sleep 10`,
     expect(orderOf(shop, '1002')?.loss).toMatchObject({ how: 'removed', machine: 'node2', cause: { facts: { line } } });
   });
 
+  test('a deletion is no risk once the mount has gone read-only without writing it', async () => {
+    const shop = await openShop(await clusterOf('drbd'), 'wait# 10');
+    stopCustomers(shop.runtime);
+    await type(shop, `node1# sync; rm ${DIRECTORY}/1002`);
+    expect(orderOf(shop, '1002')?.state).toBe('at-risk');
+
+    shop.runtime.transact(({ machines }) => {
+      for (const volume of Object.values(machines.node1?.volumes ?? {})) if (volume.disk) volume.failure = 'EROFS';
+    });
+    await type(shop, 'wait# 1');
+    expect(orderOf(shop, '1002')?.state).toBe('safe');
+  });
+
   test('an order that was put back is blamed on its second deletion', async () => {
     const line = `rm ${DIRECTORY}/1002`;
     const script = `wait# 10

@@ -21,3 +21,12 @@ test('an order that was only found to be gone names no machine, and no time of i
     { name: 'Cause', text: 'unknown' },
   ]);
 });
+
+test('a discard whose cause was not seen has only the time at which it was noticed', () => {
+  const orders = numbered(1, 1, { state: 'lost', loss: { how: 'discarded', machine: 'node2', time: 370_000 } });
+
+  expect(orders.flatMap((order) => factsOf(ordersView(orders, []), order, 0, 'en'))).toContainEqual({
+    name: 'Lost',
+    text: 'Discarded with node2’s copy, first noticed, 00:06:10',
+  });
+});

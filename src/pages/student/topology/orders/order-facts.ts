@@ -46,7 +46,9 @@ export function factsOf(view: OrdersView, order: OrderView, epoch: number, langu
     const { loss } = order;
     const cause = loss?.cause;
     const isOverwritten = loss?.how === 'overwritten';
-    if (loss) facts.push({ name: t.row.lost, text: timed(lossText(loss, t) ?? t.card.noticed, loss.time) });
+    // A loss without a cause may only have been found later, as after a reload.
+    const how = loss && [lossText(loss, t) ?? [], cause ? [] : t.card.noticed].flat().join(', ');
+    if (loss && how) facts.push({ name: t.row.lost, text: timed(how, loss.time) });
 
     if (cause?.kind === 'command.typed') {
       facts.push({ name: t.card.cause, text: `${cause.machine}# ${cause.facts.line}`, isCommand: true });
