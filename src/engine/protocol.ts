@@ -284,6 +284,8 @@ export interface BranchHistories {
   readonly present: BranchHistory;
   /** When the set-up ended and the user took over; 0 if that isn't known. */
   readonly began: Millis;
+  /** Outages before this are unknown, as after a reload. */
+  readonly watchedSince: Millis;
   /** The most recently abandoned branch, from the point where the two diverged. */
   readonly other: BranchHistory | null;
 }

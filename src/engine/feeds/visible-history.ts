@@ -58,8 +58,14 @@ export function visibleHistory(
   return entries;
 }
 
-export function visibleHistories(world: World, { present, other, began }: BranchHistories): BranchHistories {
+export function visibleHistories(world: World, histories: BranchHistories): BranchHistories {
+  const { present, other, began } = histories;
   const visible = (branch: BranchHistory) => ({ ...branch, history: visibleHistory(world, branch.history) });
   // What a drill leaves visible of its set-up is the incident that its ticket reports.
-  return { present: visible(present), other: other && visible(other), began: isLocked(world, 'causes') ? 0 : began };
+  return {
+    ...histories,
+    present: visible(present),
+    other: other && visible(other),
+    began: isLocked(world, 'causes') ? 0 : began,
+  };
 }

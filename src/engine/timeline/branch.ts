@@ -47,6 +47,12 @@ export class TimelineBranch {
     return this.#frames[0]?.world.now ?? Number.POSITIVE_INFINITY;
   }
 
+  /** The start of the snapshots that have no gaps. */
+  get unbrokenSince(): Millis {
+    const first = this.#frames.findLastIndex(({ isIsolated }) => isIsolated) + 1;
+    return this.#frames[first]?.world.now ?? Number.POSITIVE_INFINITY;
+  }
+
   /** Records a simulation from now on. */
   follow(runtime: Runtime): void {
     this.#steps = runtime.steps;

@@ -61,6 +61,7 @@ export class Timeline {
     const { branch, other } = this;
     return {
       began: beginningOf(this.log.branch),
+      watchedSince: Math.min(branch.unbrokenSince, present.now),
       present: { start: Math.min(branch.start, present.now), end: present.now, history: branch.historyUntil(present) },
       other: other && {
         start: other.divergedAt,

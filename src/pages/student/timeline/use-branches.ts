@@ -46,6 +46,7 @@ export function useBranches(): BranchHistories | null {
     () =>
       known && {
         began: known.began,
+        watchedSince: known.watchedSince,
         present: { start: known.present.start, end, history: entries },
         other: other ?? null,
       },

@@ -26,7 +26,7 @@ const continued = (timers: readonly MachineBar[], end: Millis) =>
   timers.map((bar) => (bar.isOpen ? { ...bar, to: Math.max(bar.to, Math.min(end, bar.timeout?.until ?? end)) } : bar));
 
 /** The lanes of both branches, for the machines that matter. */
-export function useLanes({ present, other, began }: BranchHistories): BranchLanes {
+export function useLanes({ present, other, began, watchedSince }: BranchHistories): BranchLanes {
   const machines = useSession((session) => session.view.machines);
   const { history, start } = present;
   // As text, so that the lanes are built again only when the set of machines changes.
@@ -52,9 +52,11 @@ export function useLanes({ present, other, began }: BranchHistories): BranchLane
       const serving = servingOn(branch, view);
       const seen = name === 'present' && seenUntil !== null ? ([began, seenUntil] as const) : null;
       const bars = [...continued(timers[name], end), ...serving];
+      // Before a reload, the history tells where the service ran, but not whether clients reached it.
+      const watched = after(serving, watchedSince);
       return {
         machines: lanesOf(list, history, end, since, quorate.split(' '), bars),
-        service: after(serviceLane({ accounts: accounts[name], serving, view, seen, end }), since),
+        service: after(serviceLane({ accounts: accounts[name], serving: watched, view, seen, end }), since),
       };
     };
 
@@ -62,7 +64,7 @@ export function useLanes({ present, other, began }: BranchHistories): BranchLane
       present: branchOf('present', present, Number.NEGATIVE_INFINITY),
       other: other && branchOf('other', other, other.start),
     };
-  }, [names, quorate, present, other, began, timers, accounts, services, resources, seenUntil]);
+  }, [names, quorate, present, other, began, watchedSince, timers, accounts, services, resources, seenUntil]);
 }
 
 /** Once there is a cluster, machines that take no part in it and to which nothing happens get no lane. */
