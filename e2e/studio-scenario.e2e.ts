@@ -113,7 +113,7 @@ test('recorded lines and faults outlive a reload, and a step is redone without t
 test('a fault is watched and added, and edits in Files are kept, also in a zip', async ({ page }) => {
   const author = new ScenarioAuthor(page);
   const instructor = new Instructor(page);
-  const rows = page.getByRole('checkbox');
+  const rows = page.locator('[data-chosen] > input');
 
   await author.begin('Two nodes');
   await author.type('pcs stonith update fence pcmk_delay_base=');

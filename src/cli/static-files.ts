@@ -44,7 +44,7 @@ export class StaticFiles {
   readonly #head: string;
   readonly #compressed = new Map<string, { readonly version: string; readonly bytes: Promise<Buffer> }>();
 
-  /** `head` is HTML to add to the head of index.html. */
+  /** `head` is HTML to add to the head of the student's and the instructor's page. */
   constructor(folder: string, head = '') {
     this.#head = head;
     this.#folder = join(folder, sep);
@@ -101,7 +101,7 @@ export class StaticFiles {
   }
 
   #headOf(path: string): string {
-    return path === join(this.#folder, 'index.html') ? this.#head : '';
+    return ['index.html', 'class.html'].some((page) => path === join(this.#folder, page)) ? this.#head : '';
   }
 
   async #read(path: string): Promise<Buffer> {

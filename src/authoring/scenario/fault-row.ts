@@ -1,8 +1,11 @@
 /** Plays one fault on both clusters, and words what differs. */
+import { votersOf } from '../../analysis/stress/faults';
 import type { ActionFile } from '../../lab/format/schema';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { Translated } from '../../text/translated';
+import { isTrue } from './checks';
 import type { PlannedFault } from './common-faults';
+import { HAS_QUORUM } from './conditions';
 import { type Candidate, candidatesFor, type Played, SAVED, savesFile } from './fault-demands';
 import { OUTCOMES } from './messages';
 import type { Demand, Outcome, Row } from './model';
@@ -79,6 +82,17 @@ async function outcomeOf(run: Run, judged: readonly Candidate[], telling: readon
   return { missed, outcome };
 }
 
+/** Once half of three or more nodes are lost, stopping is right, unless the other cluster shows that it could go on. */
+function withRightStop(outcome: Outcome, { fault, subject, repaired, broken }: Played): Outcome {
+  const voters = votersOf(subject.repaired);
+  const lost = voters.filter((name) => fault.victims.includes(name));
+  const isMinority = voters.length > 2 && lost.length * 2 >= voters.length;
+  const couldGoOn = [repaired, broken].some((run) => run && isTrue(HAS_QUORUM, run.end));
+
+  const isRight = outcome.text === OUTCOMES.staysDown && isMinority && !couldGoOn;
+  return isRight ? { isGood: true, text: OUTCOMES.stopsWithoutQuorum } : outcome;
+}
+
 export async function faultRow(fault: PlannedFault, subject: Subject): Promise<Row> {
   const actions = actionsOf(fault, subject);
   const about = {
@@ -125,8 +139,8 @@ export async function faultRow(fault: PlannedFault, subject: Subject): Promise<R
   return {
     ...about,
     group: changed.length > 0 ? 'differs' : isGood ? 'kept' : before?.isGood ? 'worse' : 'fails',
-    broken: before ?? bad(subject.isDown ? OUTCOMES.downBefore : OUTCOMES.impossible),
-    repaired: isChance ? bad(OUTCOMES.byChance) : after.outcome,
+    broken: before ? withRightStop(before, played) : bad(subject.isDown ? OUTCOMES.downBefore : OUTCOMES.impossible),
+    repaired: isChance ? bad(OUTCOMES.byChance) : withRightStop(after.outcome, played),
     demands,
   };
 }

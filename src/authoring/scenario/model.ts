@@ -129,6 +129,8 @@ export interface Row {
   readonly actions?: readonly ActionFile[];
   /** What the repair itself does badly, and students therefore may too. */
   readonly warnings?: readonly Translated[];
+  /** Tells the author what a demand means. Students must not read it, since it may name the damage. */
+  readonly about?: Translated;
   /** The author's own fault that it plays. */
   readonly fault?: Fault;
   /** The author's own check that it runs. */

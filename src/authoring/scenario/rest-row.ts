@@ -1,6 +1,6 @@
 /** Compares the two clusters at rest. */
 import { clustersOf } from '../../analysis/facts/clusters';
-import type { Review } from '../../analysis/review';
+import type { Review, ReviewFinding } from '../../analysis/review';
 import { reviewWithTrials } from '../../analysis/review/tried-fencing';
 import { votersOf } from '../../analysis/stress/faults';
 import type { Translated } from '../../text/translated';
@@ -16,13 +16,18 @@ const TRACE = 'fail-count';
 
 const breaks = ({ findings }: Review, id: string) => findings.some(({ rule }) => rule === id);
 
-/** The review's rules that the repair satisfies. Students may satisfy them in any way. */
-async function reviewDemands({ starts }: Subject): Promise<Demand[]> {
+/** The findings of the review's rules that the repair satisfies. Students may satisfy them in any way. */
+async function curedFindings({ starts }: Subject): Promise<ReviewFinding[]> {
   if (clustersOf(starts.repaired).length === 0) return [];
 
   const before = await reviewWithTrials(starts.broken);
   const after = await reviewWithTrials(starts.repaired);
   const rules = after.rules.filter((id) => id !== TRACE && breaks(before, id) && !breaks(after, id));
+  return rules.flatMap((id) => before.findings.filter(({ rule }) => rule === id));
+}
+
+function reviewDemands(cured: readonly ReviewFinding[]): Demand[] {
+  const rules = [...new Set(cured.map(({ rule }) => rule))];
   if (rules.length === 0) return [];
 
   const test = { kind: 'inspection', checks: [{ reviewed: rules }] } as const satisfies Demand['test'];
@@ -64,8 +69,8 @@ export async function restRow(scenario: Scenario, subject: Subject): Promise<Row
     demands.push({ id, text, isDefault: true, differs, test });
   }
 
-  const reviewed = await reviewDemands(subject);
-  if (reviewed.length > 0) missed ??= OUTCOMES.findings;
+  const cured = await curedFindings(subject);
+  if (cured.length > 0) missed ??= OUTCOMES.findings;
 
   const isUp = subject.repaired.observation.services.length === 0 || subject.services.length > 0;
   return {
@@ -75,6 +80,7 @@ export async function restRow(scenario: Scenario, subject: Subject): Promise<Row
     name: MESSAGES.atRest,
     broken: { isGood: !missed && isUp, text: missed ?? (isUp ? OUTCOMES.works : OUTCOMES.stopped) },
     repaired: { isGood: isUp, text: isUp ? OUTCOMES.works : OUTCOMES.stopped },
-    demands: [...demands, ...reviewed, ...(await cleanupDemands(subject))],
+    demands: [...demands, ...reviewDemands(cured), ...(await cleanupDemands(subject))],
+    ...(cured.length > 0 && { about: MESSAGES.aboutReview(cured.map(({ text }) => text)) }),
   };
 }

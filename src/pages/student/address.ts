@@ -1,6 +1,7 @@
 import { editionNamed } from '../../course/editions';
 import { partNamed } from '../../engine/steps/whereabouts';
 import { act, applyChosenTools, mayLeaveMachines, showError } from '../shared/state/actions';
+import { isOnClassServer } from '../shared/state/class-server';
 import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
 import { chooseMode } from '../shared/state/lab-modes';
@@ -10,7 +11,7 @@ import { latestView } from '../shared/state/session';
 import { chooseTools } from '../shared/state/tool-choice';
 import { startKeepingKeys } from '../shared/terminals/kept-keys';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
-import { enterClassroom, hasJoinedClass, isClassLink, isOnClassServer } from './classroom/classroom';
+import { enterClassroom, hasJoinedClass, isClassLink } from './classroom/classroom';
 import { usePresenting } from './classroom/presenting';
 import { switchCluster } from './clusters/actions';
 import { closeExtra, isOpen, openExtra, openFaults, showLab, usePanelToFocus } from './dock/panels';

@@ -136,6 +136,20 @@ describe("the author's own faults and checks", { timeout: TIMEOUT_MS }, () => {
 });
 
 describe('a scenario', { timeout: TIMEOUT_MS }, () => {
+  it('shows a stop without quorum as right, and says what the review must not find', async () => {
+    const { rows } = await compareScenario({
+      ...newScenario('ticket', practiceCluster('trio')),
+      damage:
+        'node1# pcs stonith update kvm pcmk_host_map="node1:node2;node2:node1;node3:node3"\nnode1# pcs property set no-quorum-policy=ignore\n',
+      repair:
+        'node1# pcs stonith update kvm pcmk_host_map="node1:node1;node2:node2;node3:node3"\nnode1# pcs property set no-quorum-policy=stop\n',
+    });
+    const row = (id: string) => rows.find((each) => each.id === id);
+
+    expect(row('two-power-cuts')?.repaired).toMatchObject({ isGood: true, text: { en: 'Stops without quorum' } });
+    expect(row('at-rest')?.about?.en).toContain('no-quorum-policy');
+  });
+
   it('gets goals from the state if no fault ends differently', async () => {
     const scenario = onPair('', 'node1# pcs property set cluster-recheck-interval=2min');
     const { differs, rows } = await compareScenario(scenario);

@@ -2,15 +2,16 @@ import { useState } from 'react';
 import type { Summary, Syllabus } from '../../../course/syllabus/model';
 import type { LabFiles } from '../../../lab/format/files';
 import { type Lab, readLab } from '../../../lab/format/read-lab';
-import { useMessages, useTranslate } from '../../messages';
+import { useMessages } from '../../messages';
 import { chooseFile } from '../../shared/files/choose-file';
 import { chosenFiles } from '../../shared/files/dropped-files';
 import { Dialog } from '../../shared/ui/Dialog';
 import { storedLabs } from '../gradebook/tables';
 import { labAt } from '../lab-address';
 import { addActivity, addOwnLab, type Edit } from './draft';
-import { findSimilarLab, hasSameTitle, labsOf, separateId } from './lab-identity';
+import { findSimilarLab, labsOf } from './lab-identity';
 import { composerMessages } from './messages';
+import { SimilarLabDialog } from './SimilarLabDialog';
 
 interface Props {
   readonly syllabus: Syllabus;
@@ -22,7 +23,6 @@ interface Props {
 /** Adds a lab from a zip or a link. If the class has a similar one, it asks whether to add or to replace. */
 export function AddOwnLab({ syllabus, day, edit, report }: Props) {
   const t = useMessages(composerMessages);
-  const translate = useTranslate();
   const [question, setQuestion] = useState<{ lab: Lab; similar: Summary } | null>(null);
   const [asksForLink, setAsksForLink] = useState(false);
   // A lab that has left the course still has its results.
@@ -44,18 +44,7 @@ export function AddOwnLab({ syllabus, day, edit, report }: Props) {
     if (typeof lab === 'string') edit((draft) => addActivity(draft, day, { lab }));
     else open(lab);
   };
-  const choice = (label: string, isLikely: boolean, choose: () => void) => (
-    <button
-      type="button"
-      className={isLikely ? 'button primary' : 'button'}
-      data-autofocus={isLikely || undefined}
-      onClick={choose}
-    >
-      {label}
-    </button>
-  );
 
-  const { lab, similar } = question ?? {};
   return (
     <>
       <button
@@ -81,14 +70,13 @@ export function AddOwnLab({ syllabus, day, edit, report }: Props) {
           </form>
         </Dialog>
       )}
-      {lab && similar && (
-        <Dialog title={t.similar.title} close={() => setQuestion(null)}>
-          <p>{t.similar.about(translate(lab.title), translate(similar.title))}</p>
-          <div className="dialog-buttons">
-            {choice(t.similar.add, !hasSameTitle(lab, similar), () => add(lab, separateId(lab.id, lab.files, known)))}
-            {choice(t.similar.replace, hasSameTitle(lab, similar), () => add(lab, similar.id))}
-          </div>
-        </Dialog>
+      {question && (
+        <SimilarLabDialog
+          {...question}
+          known={known}
+          add={(id) => add(question.lab, id)}
+          close={() => setQuestion(null)}
+        />
       )}
     </>
   );

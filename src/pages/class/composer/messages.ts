@@ -18,6 +18,12 @@ const en = {
     add: 'Add as a new lab',
     replace: 'Replace the lab',
   },
+  assigned: {
+    served: (lab: string) => `“${lab}” is in your course.`,
+    local: (lab: string) => `“${lab}” is in your course. Send your students the course’s new link, which is below.`,
+    needsLink:
+      'The lab isn’t assigned yet. Open the instructor’s link that the class server printed, in this tab or another.',
+  },
   untitled: 'My course',
   keepFormat: "Don't lower the format: Quorate 1.2.0 would give the exam's secret to the students.",
   title: 'Course title',
@@ -72,6 +78,11 @@ const ko: typeof en = {
       `“${lab}” 실습의 ID 또는 제목이 기존 “${other}” 실습과 같습니다. 수정본이면 교체하십시오. 학생의 성적은 유지됩니다. 다른 실습이면 새로 추가하십시오.`,
     add: '새 실습으로 추가',
     replace: '기존 실습 교체',
+  },
+  assigned: {
+    served: (lab) => `“${lab}” 실습을 과정에 넣었습니다.`,
+    local: (lab) => `“${lab}” 실습을 과정에 넣었습니다. 아래에 있는 과정의 새 링크를 학생에게 보내십시오.`,
+    needsLink: '실습이 아직 배정되지 않았습니다. 수업 서버가 출력한 강사용 링크를 이 탭이나 다른 탭에서 여십시오.',
   },
   untitled: '내 과정',
   keepFormat: 'format 값을 낮추지 마십시오. Quorate 1.2.0은 시험의 비밀 값을 학생에게 그대로 전달합니다.',

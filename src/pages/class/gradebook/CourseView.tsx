@@ -4,6 +4,7 @@ import { useMessages } from '../../messages';
 import Composer from '../composer/Composer';
 import { SECRET } from '../live/secret';
 import { classMessages } from '../messages';
+import { AssignedLab } from './AssignedLab';
 import { CourseReview } from './CourseReview';
 import { storeCourse, useCourse } from './course';
 import { type LabChange, labChanges } from './course-review';
@@ -39,6 +40,7 @@ export default function CourseView() {
   };
   return (
     <>
+      <AssignedLab propose={propose} />
       {SECRET && <p>{words.served}</p>}
       <Composer syllabus={course} propose={propose} />
       {proposal && <CourseReview {...proposal} decide={decide} />}

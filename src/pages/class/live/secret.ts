@@ -1,4 +1,5 @@
 import { fingerprint } from '../../../engine/replay/fingerprint';
+import { assignedLab } from '../../shared/state/assigned-lab';
 
 const KEY = 'quorate.class-secret';
 
@@ -14,7 +15,8 @@ function takeSecret(): string | null {
   } catch {
     // Storage is blocked, so a reload needs the link again.
   }
-  if (given) history.replaceState(null, '', `${location.pathname}${location.search}#live`);
+  if (given)
+    history.replaceState(null, '', `${location.pathname}${location.search}#${assignedLab() ? 'course' : 'live'}`);
   return given;
 }
 

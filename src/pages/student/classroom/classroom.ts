@@ -1,5 +1,4 @@
 import { create } from 'zustand';
-import { CLASS_SERVER_META } from '../../../classroom/live/page-marker';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { usePolicy } from '../../shared/state/policy';
 import { useSession } from '../../shared/state/session';
@@ -39,5 +38,3 @@ export function enterClassroom(): void {
 export const isClassLink = (address: URLSearchParams): boolean => CLASS_KEYS.some((key) => address.has(key));
 
 export const hasJoinedClass = (): boolean => Boolean(browserStorage.read(MEMBERSHIP_KEY));
-
-export const isOnClassServer = (): boolean => document.querySelector(`meta[name=${CLASS_SERVER_META}]`) !== null;

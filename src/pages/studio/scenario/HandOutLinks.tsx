@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useMessages } from '../../messages';
+import { assignToClass } from '../../shared/state/assigned-lab';
 import { copyText } from '../../shared/terminals/clipboard';
 import { useDraft } from '../drafts/draft';
 import { editionOf, linkTo, linkWarnings } from '../drafts/links';
@@ -17,7 +18,6 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
   const files = useDraft((draft) => draft.files);
   const edition = useMemo(() => editionOf(files), [files]);
   const link = useMemo(() => edition && linkTo('', edition), [edition]);
-  const classLink = useMemo(() => linkTo('class.html', files), [files]);
   const [isCopied, setCopied] = useState(false);
 
   return (
@@ -25,8 +25,15 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
       {isProved && link && (
         <>
           <div className={styles.actions}>
+            <button
+              type="button"
+              className="button primary large"
+              onClick={() => assignToClass(files).catch(showErrorNotice)}
+            >
+              {t.assign}
+            </button>
             <input readOnly aria-label={studio.link} value={link} onFocus={({ target }) => target.select()} />
-            <button type="button" className="button primary large" onClick={() => void copyText(link).then(setCopied)}>
+            <button type="button" className="button large" onClick={() => void copyText(link).then(setCopied)}>
               {isCopied ? app.copied : t.copyLink}
             </button>
           </div>
@@ -51,11 +58,6 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
         <button type="button" className="button large" onClick={() => saveZip().catch(showErrorNotice)}>
           {t.saveZip}
         </button>
-        {isProved && (
-          <a className="button large" href={classLink} target="_blank" rel="noreferrer">
-            {t.openClassPage}
-          </a>
-        )}
       </div>
       <p className={styles.hint}>{t.zipNote}</p>
     </>

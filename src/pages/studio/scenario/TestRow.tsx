@@ -15,13 +15,21 @@ import { useStepMessages } from './use-step-messages';
 
 export const SIDES = ['broken', 'repaired'] as const;
 
-export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row; watch: () => void }) {
+interface Props {
+  readonly scenario: Scenario;
+  readonly row: Row;
+  /** The first row shows its demands, as an example of what the others open to. */
+  readonly isFirst: boolean;
+  readonly watch: () => void;
+}
+
+export function TestRow({ scenario, row, isFirst, watch }: Props) {
   const t = useStepMessages();
   const translate = useTranslate();
   const language = useSettings((settings) => settings.language);
   const name = translate(row.name);
   const chosen = chosenOf(scenario, row);
-  const [showsDemands, setShowsDemands] = useState(row.group === 'differs' && chosen.length > 0);
+  const [showsDemands, setShowsDemands] = useState(isFirst && chosen.length > 0);
   const { check } = row;
   const hasDemands = row.demands.length > 0;
   // A check is its own only demand.
@@ -96,6 +104,7 @@ export function TestRow({ scenario, row, watch }: { scenario: Scenario; row: Row
           ))}
         </p>
       )}
+      {showsDemands && row.about && <p className={styles.remark}>{translate(row.about)}</p>}
     </li>
   );
 }

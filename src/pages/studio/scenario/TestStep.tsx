@@ -1,4 +1,5 @@
 import { useCallback, useState } from 'react';
+import { chosenOf } from '../../../authoring/scenario/edit';
 import type { Row, Scenario } from '../../../authoring/scenario/model';
 import { useTranslate } from '../../messages';
 import { AddCheck } from './AddCheck';
@@ -11,7 +12,8 @@ import { useStepMessages } from './use-step-messages';
 import { Waiting } from './Waiting';
 import { Watch } from './Watch';
 
-const GROUPS = ['worse', 'differs', 'kept', 'fails'] as const;
+/** What the author added stays in sight, even if it ends as before. */
+const isShown = ({ group, fault, check }: Row) => group === 'differs' || group === 'worse' || Boolean(fault ?? check);
 
 /** What each fault does to the broken and to the repaired cluster, and what students must achieve under it. */
 export function TestStep({ scenario, comparison, progress, error }: { scenario: Scenario } & ComparisonState) {
@@ -26,7 +28,17 @@ export function TestStep({ scenario, comparison, progress, error }: { scenario: 
   if (error) return <Screen title={t.notCompared}>{error}</Screen>;
 
   const rows = (comparison ?? progress)?.rows ?? [];
-  const isAnyWorse = rows.some(({ group }) => group === 'worse');
+  const shown = rows.filter(isShown);
+  const folded = rows.filter((row) => !isShown(row));
+  const tested = folded.filter((row) => chosenOf(scenario, row).length > 0);
+
+  const list = (listed: readonly Row[]) => (
+    <ul className={styles.rows}>
+      {listed.map((row) => (
+        <TestRow key={row.id} scenario={scenario} row={row} isFirst={row === shown[0]} watch={() => open(row)} />
+      ))}
+    </ul>
+  );
 
   const tools = comparison ? (
     <>
@@ -54,18 +66,13 @@ export function TestStep({ scenario, comparison, progress, error }: { scenario: 
           <span>{t.sides.repaired}</span>
         </p>
       )}
-      {GROUPS.filter((group) => rows.some((row) => row.group === group)).map((group) => (
-        <section key={group} className={styles.group} aria-label={t.groups[group]}>
-          {(group !== 'differs' || isAnyWorse) && <h3>{t.groups[group]}</h3>}
-          <ul>
-            {rows
-              .filter((row) => row.group === group)
-              .map((row) => (
-                <TestRow key={row.id} scenario={scenario} row={row} watch={() => open(row)} />
-              ))}
-          </ul>
-        </section>
-      ))}
+      {list(shown)}
+      {folded.length > 0 && (
+        <details className={styles.folded}>
+          <summary>{t.unchanged(folded.length, tested.length)}</summary>
+          {list(folded)}
+        </details>
+      )}
     </Screen>
   );
 }

@@ -54,12 +54,8 @@ const en = {
   played: (done: number, of: number) => `${done} of ${of} played`,
   notCompared: 'The clusters couldn’t be compared',
   sides: { broken: 'Broken', repaired: 'Repaired' },
-  groups: {
-    worse: 'These fail only after your repair',
-    differs: 'Your repair changes these',
-    kept: 'These must go on working',
-    fails: 'These fail with or without your repair',
-  },
+  unchanged: (count: number, tested: number) =>
+    `${count} more end as before. Students must still pass ${tested} of them.`,
   mustAchieve: 'Students must achieve:',
   ownFault: (fault: string) => `Your fault: ${fault}`,
   watch: (fault: string) => `Watch: ${fault}`,
@@ -107,7 +103,7 @@ const en = {
   tryAsStudent: 'Try as a student',
   saveZip: 'Save a zip with solutions',
   zipNote: 'The zip with solutions and the class page contain your repair. Give students only the link or their zip.',
-  openClassPage: 'Open in the class page',
+  assign: 'Assign to my class',
 
   edited: (files: string) => `Edited by hand, so the steps no longer change: ${files}`,
   discard: 'Discard my edits',
@@ -170,12 +166,7 @@ const ko: typeof en = {
   played: (done, of) => `${of}개 중 ${done}개 완료`,
   notCompared: '두 클러스터를 비교하지 못했습니다',
   sides: { broken: '복구 전', repaired: '복구 후' },
-  groups: {
-    worse: '복구한 뒤에만 실패하는 항목',
-    differs: '복구로 달라지는 항목',
-    kept: '계속 정상이어야 하는 항목',
-    fails: '복구와 관계없이 실패하는 항목',
-  },
+  unchanged: (count, tested) => `나머지 ${count}개는 결과가 같습니다. 그중 ${tested}개는 학생도 통과해야 합니다.`,
   mustAchieve: '학생이 달성할 조건:',
   ownFault: (fault) => `직접 주입한 장애: ${fault}`,
   watch: (fault) => `재생: ${fault}`,
@@ -220,7 +211,7 @@ const ko: typeof en = {
   tryAsStudent: '학생으로 풀어 보기',
   saveZip: '풀이 포함 zip 저장',
   zipNote: '풀이 포함 zip과 수업 페이지에는 복구 방법이 들어 있습니다. 학생에게는 링크나 학생용 zip만 전달하십시오.',
-  openClassPage: '수업 페이지에서 열기',
+  assign: '내 수업에 배정',
 
   edited: (files) => `직접 수정한 파일에는 단계의 변경 내용이 반영되지 않습니다: ${files}`,
   discard: '수정 내용 버리기',

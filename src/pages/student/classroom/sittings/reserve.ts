@@ -1,8 +1,8 @@
 import { ClassError, HEARTBEAT_MS } from '../../../../classroom/live/protocol';
 import { showError } from '../../../shared/state/actions';
 import { browserStorage } from '../../../shared/state/browser-storage';
+import { isOnClassServer } from '../../../shared/state/class-server';
 import { isInstructorBrowser } from '../../../shared/state/instructor-browser';
-import { isOnClassServer } from '../classroom';
 import { serverFor, useLive } from '../live/membership';
 import { askSitting } from './ask';
 import { isLocalAttempt } from './exams';
