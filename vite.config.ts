@@ -71,7 +71,7 @@ export default defineConfig({
   ],
   worker: { format: 'es' },
   build: {
-    target: 'es2023',
+    target: 'es2025',
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
     // Monaco, which only the studio loads.

@@ -40,7 +40,7 @@ async function readStorage(): Promise<string> {
     if (value instanceof Map || value instanceof Set) return [...value];
     if (value instanceof Blob) throw new Error('a stored Blob would go unsearched');
     if (!(value instanceof Uint8Array || value instanceof ArrayBuffer)) return value;
-    return `data:;base64,${btoa(Array.from(new Uint8Array(value), (byte) => String.fromCharCode(byte)).join(''))}`;
+    return `data:;base64,${new Uint8Array(value).toBase64()}`;
   });
 }
 

@@ -82,7 +82,7 @@ export async function restoreStorage(page: Page, json: string): Promise<void> {
   await page.goto('favicon.svg');
   await page.evaluate(async (text) => {
     const withBytes = (_key: string, value: { $bytes?: string } | null) =>
-      value?.$bytes ? Uint8Array.from(atob(value.$bytes), (byte) => byte.charCodeAt(0)) : value;
+      value?.$bytes ? Uint8Array.fromBase64(value.$bytes) : value;
     const { local = {}, idb, databases = idb ? [idb] : [], drafts }: BrowserStorage = JSON.parse(text, withBytes);
 
     const create = (name: string, version: number, fill: (database: IDBDatabase) => void) =>

@@ -41,6 +41,6 @@ export class User {
   /** Types a command into the focused terminal, and waits for the next prompt. */
   async run(machine: string, line: string): Promise<void> {
     await this.driver.type(`${line}\n`);
-    await this.read(machine, new RegExp(`${line.replace(/\W/g, '\\$&')}\\n[^]*[#$]$`));
+    await this.read(machine, new RegExp(`${RegExp.escape(line)}\\n[^]*[#$]$`));
   }
 }

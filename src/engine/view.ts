@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { type Health, NO_CLUSTER } from '../analysis/health/state';
 import type { Fault } from '../faults/fault';
 import { entryOf, setEntry } from '../kernel/records';
@@ -221,15 +222,13 @@ export interface ViewDiff extends Partial<Omit<PublicView, 'machines' | 'network
   history?: { restart: boolean; entries: readonly HistoryEntry[] };
 }
 
-const same = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
-
 function diffRecord<T>(
   before: Readonly<Record<string, T>>,
   after: Readonly<Record<string, T>>,
 ): Record<string, T | null> | undefined {
   const changed: Record<string, T | null> = {};
   for (const [name, value] of Object.entries(after))
-    if (!same(entryOf(before, name), value)) setEntry(changed, name, value);
+    if (!deepEqual(entryOf(before, name), value)) setEntry(changed, name, value);
   for (const name of Object.keys(before)) if (!Object.hasOwn(after, name)) setEntry(changed, name, null);
   return Object.keys(changed).length > 0 ? changed : undefined;
 }
@@ -239,7 +238,7 @@ export function diffViews(before: PublicView | null, after: PublicView): ViewDif
   const diff: ViewDiff = {};
   const { machines: _machines, networks: _networks, resources: _resources, ...whole } = after;
   for (const part of Object.keys(whole) as (keyof typeof whole)[]) {
-    if (before === null || !same(before[part], after[part])) Object.assign(diff, { [part]: after[part] });
+    if (before === null || !deepEqual(before[part], after[part])) Object.assign(diff, { [part]: after[part] });
   }
   const machines = diffRecord(before?.machines ?? {}, after.machines);
   const networks = diffRecord(before?.networks ?? {}, after.networks);

@@ -121,7 +121,7 @@ export class Secrets {
       .slice(0, VALUES_MAX)
       .sort((a, b) => b.length - a.length)
       .map((value) => {
-        const literal = value.slice(0, 500).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+        const literal = RegExp.escape(value.slice(0, 500));
         return value.length < DISTINCT_LENGTH ? `(?<![A-Za-z0-9])${literal}(?![A-Za-z0-9])` : literal;
       });
     this.#values = sources.length > 0 ? new RegExp(sources.join('|'), 'g') : null;

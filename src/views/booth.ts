@@ -1,4 +1,3 @@
-import { groupBy } from '../kernel/group';
 import { entryOf } from '../kernel/records';
 import { readFileIfThere } from '../machine/files';
 import { holdsAddress } from '../network/interfaces';
@@ -54,7 +53,7 @@ const runningMembers = (world: World): Member[] =>
 
 function votersByTicket(members: readonly Member[]) {
   const voters = members.flatMap((member) => member.daemon.tickets.map((ticket): Voter => ({ ...member, ticket })));
-  return [...groupBy(voters, ({ ticket }) => ticket.rules.name)];
+  return [...Map.groupBy(voters, ({ ticket }) => ticket.rules.name)];
 }
 
 /** The voters with whom the site at `address` can renew a lease. Without a majority, it can't even renew its own. */

@@ -4,7 +4,6 @@ import { lostFilesText, problemText } from '../analysis/judge/messages';
 import type { AddressState, Observation } from '../analysis/judge/observe';
 import type { Problem } from '../analysis/judge/problem';
 import type { Answer } from '../analysis/judge/request';
-import { groupBy } from '../kernel/group';
 import type { World } from '../world/world';
 import { plannedOutagesIn } from './account/accounts';
 import { cacheServerOf, sightingsOf } from './account/sightings';
@@ -47,7 +46,7 @@ function requestOf(problem: Problem | null, answers: readonly Answer[]): Pick<Se
 
 /** Two services can be configured with one address. The page knows a client by its address, and shows the one that fails. */
 const onePerAddress = (addresses: readonly AddressState[]): AddressState[] =>
-  [...groupBy(addresses, ({ address }) => address).values()].flatMap(
+  [...Map.groupBy(addresses, ({ address }) => address).values()].flatMap(
     (states) => states.find(({ problem }) => problem) ?? states.slice(0, 1),
   );
 

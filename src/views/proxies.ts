@@ -1,5 +1,4 @@
 /** HAProxy on each machine that has it, and the machines that it passes requests to. */
-import { groupBy } from '../kernel/group';
 import { readFileIfThere } from '../machine/files';
 import { processesOf } from '../machine/process-records';
 import { listenerAt } from '../network/sockets';
@@ -76,7 +75,7 @@ export function proxiesIn(world: World): ProxyView[] {
     const others = machines.filter((each) => each !== machine);
     const all = (running?.servers ?? configuredServers(machine)).flatMap((server) => backendOf(others, server));
     // A machine can be several servers. One that works stands for it.
-    const backends = [...groupBy(all, (each) => each.machine).values()].map(
+    const backends = [...Map.groupBy(all, (each) => each.machine).values()].map(
       (same) =>
         same.find(({ isUp, isSpare }) => isUp && !isSpare) ??
         same.find(({ isUp, isListening }) => isUp ?? isListening) ??

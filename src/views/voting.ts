@@ -1,7 +1,6 @@
 import { siteRoleOf } from '../analysis/facts/sites';
 import { decidingNode } from '../corosync/decision';
 import { quorumInputsOf } from '../corosync/quorum';
-import { groupBy } from '../kernel/group';
 import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
 import { boothOf } from './booth';
@@ -30,7 +29,7 @@ function roleOf(world: World, nodes: readonly MachineView[]): SiteRoleView['role
 
 export function votingOf(world: World, machines: Readonly<Record<string, MachineView>>): VotingView {
   const nodes = Object.values(machines).filter(({ site }) => site);
-  const clusters = [...groupBy(nodes, ({ site = '' }) => site)];
+  const clusters = [...Map.groupBy(nodes, ({ site = '' }) => site)];
 
   return {
     tieBreakers: clusters.flatMap(([, members]) => tieBreakerOf(world, members) ?? []),

@@ -3,7 +3,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Story } from '../../src/incidents/incident';
-import { groupBy } from '../../src/kernel/group';
 import { damaged } from './damage';
 import { openLogs } from './excerpts';
 
@@ -40,7 +39,7 @@ function unsupported(excerpt: Story, whole: Story): string[] {
 
 const paths = process.argv.slice(2).flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
 let [tried, wrong] = [0, 0];
-for (const [seed, [scene, own]] of [...groupBy(paths, (path) => path.replace(/\.\w+\.txt$/, ''))].entries()) {
+for (const [seed, [scene, own]] of [...Map.groupBy(paths, (path) => path.replace(/\.\w+\.txt$/, ''))].entries()) {
   const files = own.map((path) => ({
     path: `report/${path.split('.').at(-2)}/journal.log`,
     content: readFileSync(path, 'latin1'),

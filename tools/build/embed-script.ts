@@ -26,7 +26,7 @@ async function bundleElement(): Promise<string> {
     publicDir: false,
     logLevel: 'warn',
     build: {
-      target: 'es2023',
+      target: 'es2025',
       write: false,
       lib: { entry: 'src/pages/embed/element/main.ts', formats: ['iife'], name: 'quorateEmbed' },
     },

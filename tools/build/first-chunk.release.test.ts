@@ -26,7 +26,7 @@ async function engineChunks(...plugins: Plugin[]): Promise<Rolldown.OutputChunk[
     plugins: [...plugins, labs(), contentFiles(), noWorlds],
     build: {
       write: false,
-      target: 'es2023',
+      target: 'es2025',
       rolldownOptions: {
         input: 'src/engine/serve.ts',
         // Or what only `serve` uses would be shaken out.

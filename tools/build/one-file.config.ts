@@ -74,5 +74,5 @@ export default defineConfig({
     plugins: () => [labs(), contentFiles(), startWorlds({ inline: true }), collectModules()],
     rolldownOptions: { output: { codeSplitting: false } },
   },
-  build: { target: 'es2023', outDir: FOLDER, emptyOutDir: true, rolldownOptions: { output: { codeSplitting: false } } },
+  build: { target: 'es2025', outDir: FOLDER, emptyOutDir: true, rolldownOptions: { output: { codeSplitting: false } } },
 });

@@ -143,7 +143,7 @@ async function bundleWorkers(): Promise<WorkerBundle> {
     plugins: [entryModules, labs(), contentFiles(), startWorlds(), retriedDownloads()],
     define: { 'process.env.NODE_ENV': '"production"' },
     build: {
-      target: 'es2023',
+      target: 'es2025',
       write: false,
       reportCompressedSize: false,
       // In library mode Vite leaves out its preload helper, which needs a document.

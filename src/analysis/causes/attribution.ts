@@ -1,6 +1,5 @@
 /** Finds causes by experiment: a suspect is the cause if the symptom is gone when the scenario is repeated after its cure. */
 
-import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import { type Cause, keyOf } from '../diagnosis/cause';
 import { distinctBy } from '../review/rule';
@@ -186,7 +185,7 @@ class Experiment {
   /** The likely suspects that no experiment has cleared. Their cures are unproved, and so are left out. */
   async #unrefuted(finding: Finding): Promise<Explanation[]> {
     const attempts: CureAttempt[] = [];
-    for (const [suspect] of groupBy(this.#likely, keyOf).values())
+    for (const [suspect] of Map.groupBy(this.#likely, keyOf).values())
       attempts.push(await this.#attemptOf(suspect, finding));
 
     return remainingSuspects(attempts).map((cause) => ({

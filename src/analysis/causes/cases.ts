@@ -1,6 +1,5 @@
 /** Scenarios that fail alike share one experiment. The page loads this without the simulator. */
 
-import { groupBy } from '../../kernel/group';
 import { keyOf } from '../diagnosis/cause';
 import { type Explanation, symptomKey } from '../stress/finding';
 import type { ScenarioResult } from '../stress/run';
@@ -14,7 +13,7 @@ export function casesOf(results: readonly ScenarioResult[]): [ScenarioResult, ..
     return JSON.stringify([findings.map(symptomKey), suspects, kinds]);
   };
   const failed = results.filter(({ findings }) => findings.length > 0);
-  return [...groupBy(failed, signature)].map(([, group]) => group);
+  return [...Map.groupBy(failed, signature)].map(([, group]) => group);
 }
 
 export const withCauses = (result: ScenarioResult, causes: readonly Explanation[][]): ScenarioResult => ({

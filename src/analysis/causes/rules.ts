@@ -1,5 +1,4 @@
 /** The rules by which attribution chooses its suspects, and reads the results of their cures. */
-import { groupBy } from '../../kernel/group';
 import type { Cause } from '../diagnosis/cause';
 import { commandsOf } from './cure';
 import { isAftermath, isVague } from './traits';
@@ -17,7 +16,7 @@ export const cureKey = (cause: Cause): string => JSON.stringify(commandsOf(cause
 export function onePerCure(suspects: readonly Cause[], failing: ReadonlySet<string>): Cause[] {
   const curable = suspects.filter((each) => commandsOf(each).length > 0);
   const isAboutFailure = ({ resources = [] }: Cause) => resources.some((id) => failing.has(id));
-  const groups = groupBy(curable, cureKey);
+  const groups = Map.groupBy(curable, cureKey);
   return [...groups.values()].map((alike) => alike.find(isAboutFailure) ?? alike[0]);
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import { weakMemoizeBy } from '../../kernel/memoize';
 import { agentName } from '../../pacemaker/display/agent-name';
 import type { Primitive } from '../../pacemaker/scheduler/model/resource';
@@ -25,7 +24,7 @@ export interface ResourceFacts {
 export const resourceFacts = weakMemoizeBy(read, (_now) => '');
 
 function read(cib: Element, now: number): Readonly<Record<string, ResourceFacts>> {
-  const instances = groupBy(readStatus(cib, now).resources.flatMap(primitivesOf), ({ baseId }) => baseId);
+  const instances = Map.groupBy(readStatus(cib, now).resources.flatMap(primitivesOf), ({ baseId }) => baseId);
   return Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
 }
 

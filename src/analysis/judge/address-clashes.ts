@@ -1,6 +1,5 @@
 /** Virtual IPs whose address is also another resource's or a machine's. */
 
-import { groupBy } from '../../kernel/group';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { type Cluster, clustersOf } from '../facts/clusters';
@@ -73,7 +72,7 @@ export function clashesIn(world: World, cluster: Cluster): AddressClash[] {
     .services.flatMap(({ isDisabled, primitives }) => (isDisabled ? [] : primitives))
     .flatMap(({ id, address }) => (address === undefined ? [] : { id, address }));
 
-  return [...groupBy(virtualIps, ({ address }) => address)].flatMap(([address, alike]) => {
+  return [...Map.groupBy(virtualIps, ({ address }) => address)].flatMap(([address, alike]) => {
     const ids = alike.map(({ id }) => id);
     const taken = takenFromMachine(world, cluster, address, ids);
     return taken.length > 0 || ids.length < 2 ? taken : runningTwice(world, address, ids);

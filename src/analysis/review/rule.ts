@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import type { Translated } from '../../text/translated';
 import { type Cause, type Command, keyOf, onEach } from '../diagnosis/cause';
 import type { RuleId } from './rule-ids';
@@ -76,7 +75,7 @@ export const bySubject = <T extends Sighting>(
   sightings: readonly T[],
   describe: (first: T & { resources: string[]; machines: string[] }, all: T[]) => Observation,
 ): Observation[] =>
-  [...groupBy(sightings, ({ subject }) => subject ?? '')].map(([, all]) => {
+  [...Map.groupBy(sightings, ({ subject }) => subject ?? '')].map(([, all]) => {
     const resources = [...new Set(all.flatMap(({ primitive }) => primitive?.baseId ?? []))];
     const machines = [...new Set(all.flatMap(({ machine }) => machine?.name ?? []))].sort();
     return { subject: all[0].subject, resources, machines, ...describe({ ...all[0], resources, machines }, all) };
@@ -94,6 +93,6 @@ export function aboutNodes(
 export const about = ({ baseId }: { readonly baseId: string }) => ({ subject: baseId, resources: [baseId] });
 
 export const distinctBy = <T>(items: readonly T[], keyOf: (item: T) => string): T[] =>
-  [...groupBy(items, keyOf)].map(([, [first]]) => first);
+  [...Map.groupBy(items, keyOf)].map(([, [first]]) => first);
 
 export const listed = (words: readonly string[]): string => [...new Set(words)].join(', ');

@@ -3,7 +3,6 @@
  * A scenario that depends on it is not judged.
  */
 
-import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
@@ -56,7 +55,7 @@ const gapsOf = ({ rehearsal }: World): RehearsalNote[] =>
 /** The settings that could decide a failover on real machines, and do nothing here. */
 export const unsimulatedSettings = weakMemoize(async ({ world }: Baseline): Promise<Translated[]> => {
   const { decisiveSettings } = await import('../../simulation/support/decisive');
-  return [...groupBy(decisiveSettings(world), ({ what }) => what)].map(([what, settings]) => {
+  return [...Map.groupBy(decisiveSettings(world), ({ what }) => what)].map(([what, settings]) => {
     const machines = settings.map(({ machine }) => machine).join(', ');
     return {
       ko: `페일오버의 결과를 바꿀 수 있는 설정이 시뮬레이션되지 않아 판정하지 않았습니다: ${what} (${machines}).`,

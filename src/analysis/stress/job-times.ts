@@ -1,6 +1,5 @@
 /** Plays each job in a copy, to find those that make another cluster of it. Load it with `import()`. */
 
-import { groupBy } from '../../kernel/group';
 import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
@@ -40,7 +39,7 @@ async function outcomeOf(sandbox: Sandbox, baseline: Setting, time: LaterTime): 
 }
 
 function merged(times: readonly LaterTime[]): LaterTime[] {
-  return [...groupBy(times, ({ at }) => at)]
+  return [...Map.groupBy(times, ({ at }) => at)]
     .map(([at, same]) => {
       const jobs = [...new Set(same.flatMap(({ jobs = [] }) => jobs))];
       return { at, rules: same.flatMap(({ rules }) => rules), ...(jobs.length > 0 && { jobs }) };

@@ -1,5 +1,6 @@
 /** The account of one scenario: what the test did, what the cluster did about it, and what the client saw. */
 
+import { deepEqual } from 'fast-equals';
 import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import { problemText } from '../judge/messages';
@@ -38,7 +39,7 @@ export class Story {
     if (before.services === observation.services) return;
     for (const { service, problem, holders } of observation.services) {
       const earlier = before.services.find((state) => state.service.id === service.id)?.problem ?? null;
-      if (service.isDisabled || JSON.stringify(earlier) === JSON.stringify(problem)) continue;
+      if (service.isDisabled || deepEqual(earlier, problem)) continue;
       // The members of a group start one by one, which is no news to a client.
       if (earlier?.kind === 'not-running' && problem?.kind === 'not-running') continue;
       const servers = observation.addresses.flatMap(({ answers }) =>

@@ -1,6 +1,6 @@
 /** Sorts what all scenarios and the review have found by cause, so that one cause gives one finding. */
 
-import { groupBy } from '../../kernel/group';
+import { deepEqual } from 'fast-equals';
 import { keyOf } from '../diagnosis/cause';
 import { distinctBy } from '../review/rule';
 import { type Explanation, type Finding, isWeakness, type SinglePointOfFailure, symptomKey } from './finding';
@@ -35,7 +35,7 @@ export function summarize(results: readonly ScenarioResult[]): Summary {
     const root =
       proved.find((each) => keyOf(each) === key && each.proof?.isReplay) ??
       proved.find(({ proof }) => proof?.removes.includes(key));
-    return root && proved.find(({ commands }) => JSON.stringify(commands) === JSON.stringify(root.commands));
+    return root && proved.find(({ commands }) => deepEqual(commands, root.commands));
   }
 
   function causesOf(finding: Finding): readonly (Explanation | undefined)[] {
@@ -57,7 +57,7 @@ export function summarize(results: readonly ScenarioResult[]): Summary {
       }),
     );
   });
-  const findings = [...groupBy(members, ({ key }) => key)].map(([key, group]) => {
+  const findings = [...Map.groupBy(members, ({ key }) => key)].map(([key, group]) => {
     const all = distinctBy(
       group.map(({ finding }) => finding),
       symptomKey,

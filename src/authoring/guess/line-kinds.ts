@@ -1,6 +1,6 @@
 /** Tells commands, sentences and the lines of files apart where no markup does, as in text copied from a web page. */
 
-import { distance } from '../../text/nearest';
+import { distance } from 'fastest-levenshtein';
 import { isUnfinished } from '../explicit/commands';
 import type { IsCommand } from './known-commands';
 

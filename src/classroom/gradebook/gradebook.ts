@@ -1,5 +1,4 @@
 import type { Summary, Syllabus } from '../../course/syllabus/model';
-import { groupBy } from '../../kernel/group';
 import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import { classResults } from '../grades/class-results';
@@ -67,7 +66,7 @@ export function gradebookOf(
   { gap, isPracticeLab }: GradebookOptions = {},
 ): Gradebook {
   const { submissions, students, rowsOf } = classResults(graded, entries);
-  const byLab = groupBy(
+  const byLab = Map.groupBy(
     submissions.filter(({ label }) => label),
     ({ label }) => label?.lab ?? '',
   );
@@ -79,7 +78,7 @@ export function gradebookOf(
   // Once its exam is no longer summed, a held result is missing from no total.
   const allHeld = heldResultsIn(entries).filter(({ lab }) => !lab || summed.some(({ id }) => id === lab));
   const compared = new Map([...byLab].flatMap(([lab, own]) => rowsOf(lab, own)).map((row) => [row.submission, row]));
-  const names = groupBy(students, ([{ name }]) => nameKey(name));
+  const names = Map.groupBy(students, ([{ name }]) => nameKey(name));
   const hasRoster = students.some(([{ listed }]) => listed);
   const shared = sharedBrowsersInExams(entries);
   const rows = students.map((student): GradebookRow => {

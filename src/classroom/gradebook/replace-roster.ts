@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import { OVERRIDE } from '../grades/keys';
 import type { Override } from '../grades/overrides';
 import { assignmentKey, commentKey, type Entries, invitedKey, ROSTER } from './entries';
@@ -14,7 +13,7 @@ const hasRowNumbers = (lines: readonly Person[]) =>
 function placeAmongNamesakes(before: readonly Person[], after: readonly Person[]): Identifier {
   const places = new Map<Person, string>();
   for (const lines of [before, after])
-    for (const [name, namesakes] of groupBy(lines, (line) => nameKey(line.name)))
+    for (const [name, namesakes] of Map.groupBy(lines, (line) => nameKey(line.name)))
       for (const [at, person] of namesakes.entries()) places.set(person, `${name}/${at}/${namesakes.length}`);
 
   return (person) => places.get(person);
@@ -36,11 +35,11 @@ function matchKeys(before: readonly Person[], after: readonly Person[]): Map<str
   for (const identify of identifiersOf(before, after)) {
     const taken = new Set(keys.values());
     const identifierOf = (person: Person) => identify(person) ?? '';
-    const candidates = groupBy(
+    const candidates = Map.groupBy(
       after.filter(({ key }) => !taken.has(key)),
       identifierOf,
     );
-    for (const [identifier, [person, twin]] of groupBy(
+    for (const [identifier, [person, twin]] of Map.groupBy(
       before.filter(({ key }) => !keys.has(key)),
       identifierOf,
     )) {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import type { Language } from '../../text/translated';
 import { sittingMessages } from '../sittings/messages';
 import { browsersKey, uninvitedBrowsersKey } from './entries';
@@ -22,9 +21,9 @@ export function sharedBrowsersOf(
     const all = new Set([...own, ...browsersAt(uninvitedBrowsersKey(student))]);
     return [...all].map((browser) => ({ student, name, browser, isOwn: own.includes(browser) }));
   });
-  const byBrowser = groupBy(uses, ({ browser }) => browser);
+  const byBrowser = Map.groupBy(uses, ({ browser }) => browser);
 
-  return [...groupBy(uses, ({ student }) => student)].flatMap(([student, used]) => {
+  return [...Map.groupBy(uses, ({ student }) => student)].flatMap(([student, used]) => {
     const others = used
       .flatMap(({ browser, isOwn }) => (isOwn && byBrowser.get(browser)) || [])
       .filter((use) => use.student !== student);

@@ -1,5 +1,4 @@
 import * as z from 'zod/mini';
-import { groupBy } from '../../kernel/group';
 import { MEMBER_PREFIX } from '../live/protocol';
 import type { Submission } from '../roster/submissions';
 import { assignmentKey, type Entries, membersIn, ROSTER } from './entries';
@@ -69,7 +68,7 @@ export function studentsOf(
     for (const { key } of moved) students.set(key, target);
   };
   const free = senders.filter((person) => !assigned.includes(person));
-  for (const namesakes of groupBy(
+  for (const namesakes of Map.groupBy(
     free,
     ({ name }) =>
       matchesOf(name)
@@ -147,7 +146,7 @@ export function rosterIndex(people: readonly Person[]): (name: string) => Person
       .flatMap(spellingsOf)
       .map((form) => ({ form, person }));
   });
-  const index = groupBy(forms, ({ form }) => form);
+  const index = Map.groupBy(forms, ({ form }) => form);
   return (name) => [
     ...new Set(spellingsOf(name).flatMap((form) => index.get(form)?.map(({ person }) => person) ?? [])),
   ];

@@ -1,5 +1,4 @@
 import type { VerifiedResult } from '../../engine/class/check';
-import { groupBy } from '../../kernel/group';
 import { bestAttempt, bestGrade, exceeds, scaledTo } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import { type Entries, gradesKey } from '../gradebook/entries';
@@ -48,7 +47,7 @@ export function withInheritedGrades(submissions: readonly Submission[], entries:
 
   const students = studentsOf(submissions, entries);
   const raised = new Map<Submission, Submission>();
-  for (const [lab, grades] of groupBy(inherited, (each) => each.lab)) {
+  for (const [lab, grades] of Map.groupBy(inherited, (each) => each.lab)) {
     const withdrawn = withdrawalsOf(entries, lab);
     for (const kept of grades.filter((each) => stillStands(each.withdrawn, withdrawn))) {
       const result = resultBehind(kept.grade, resultsFor(kept, students));

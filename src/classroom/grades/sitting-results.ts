@@ -1,5 +1,4 @@
 import { recordOutcome } from '../../engine/replay/outcome';
-import { groupBy } from '../../kernel/group';
 import type { Entries } from '../gradebook/entries';
 import { isChecked, type Submission, unchecked } from '../roster/submissions';
 import { RECEIVED, SITTING, valuesUnder } from './keys';
@@ -53,7 +52,7 @@ export function withSittings(submissions: readonly Submission[], entries: Entrie
     return withoutSitting(submission);
   });
 
-  const byDigest = groupBy(submissions, ({ label }) => label?.digest);
+  const byDigest = Map.groupBy(submissions, ({ label }) => label?.digest);
   const sat = summaries.map((summary) => {
     const copies = (summary.counted && byDigest.get(summary.counted)) || [];
     return submissionOf(summary, copies.find(isChecked) ?? copies[0]);

@@ -1,6 +1,5 @@
 import type { CapturedRun } from '../../engine/portfolio/capture';
 import type { WorkElsewhere } from '../../engine/portfolio/catch-up';
-import { groupBy } from '../../kernel/group';
 import type { ClassClient } from '../live/client';
 import { ClassError, type StatusAnswer } from '../live/protocol';
 import type { Bookmark } from './bookmark';
@@ -43,7 +42,7 @@ export class RecordReceiver {
     const news = parts.filter((part) => part.device !== device && part.version > merged);
     const offers: Merge[] = [];
     // The computer that was used last comes first, so its attempt is the one to continue.
-    for (const ofDevice of groupBy(news, (part) => part.device).values()) {
+    for (const ofDevice of Map.groupBy(news, (part) => part.device).values()) {
       const work = await this.#download(ofDevice, parts);
       if (!work) return;
       const merge = await this.workspace.merge({ ...work, results });

@@ -1,5 +1,4 @@
 import type { Cause } from '../../explain/explanation';
-import { groupBy } from '../../kernel/group';
 import type { Row } from './roster';
 
 export interface CauseGroup {
@@ -18,7 +17,7 @@ export const failingRows = (roster: readonly Row[]): Row[] =>
 /** Known causes come first, the most common before the others. Then come open goals, and results without a card. */
 export function groupsByCause(students: readonly { name: string; cause: Cause | null }[]): CauseGroup[] {
   const rankOf = ({ cause }: CauseGroup) => (cause === null ? 2 : cause.kind === 'next' ? 1 : 0);
-  return [...groupBy(students, ({ cause }) => cause?.label.en).values()]
+  return [...Map.groupBy(students, ({ cause }) => cause?.label.en).values()]
     .map((alike) => ({ cause: alike[0].cause, names: alike.map(({ name }) => name) }))
     .sort((one, other) => rankOf(one) - rankOf(other) || other.names.length - one.names.length);
 }

@@ -1,4 +1,3 @@
-import { fromBase64 } from '../../lab/format/files';
 import type { ZipEntry } from '../../lab/format/zip';
 
 /** Gets at the text inside the files that results arrive in. */
@@ -11,7 +10,7 @@ export function mailParts(text: string): Uint8Array[] {
     const [body = ''] = part.slice(part.indexOf('\n\n') + 2).split(/^--.*\nContent-/im);
     if (encoding === 'base64') {
       const digits = (/^[A-Za-z0-9+/\s]*/.exec(body)?.[0] ?? '').replace(/\s/g, '');
-      return digits.length % 4 === 1 ? [] : fromBase64(digits);
+      return digits.length % 4 === 1 ? [] : Uint8Array.fromBase64(digits);
     }
     if (encoding !== 'quoted-printable') return new TextEncoder().encode(body);
     const unescaped = body

@@ -1,6 +1,5 @@
 import type { GradedBy } from '../../engine/class/check';
 import type { Goal } from '../../engine/ports';
-import { groupBy } from '../../kernel/group';
 import { RELEASE } from '../../kernel/release';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import { failureReport } from '../../lab/grading/failure-report';
@@ -79,7 +78,7 @@ export function rosterOf(
   const [total] = totals.size === 1 ? totals : [];
   const grades = new Map<Submission, CountedResult>();
   const sittings = new Map<Submission, number>();
-  for (const own of groupBy(submissions, (each) => owners.get(each) ?? each).values()) {
+  for (const own of Map.groupBy(submissions, (each) => owners.get(each) ?? each).values()) {
     const student = owners.get(own[0]);
     const best = countedResult(own.toSorted(newestFirst), student && overridesOf(student, overrides).at(-1), total);
     if (!best) continue;
@@ -90,7 +89,7 @@ export function rosterOf(
   }
 
   const sorted = submissions.toSorted((a, b) => byName(nameOf(a), nameOf(b)) || newestFirst(b, a));
-  const runs = groupBy(sorted, ({ verified }) => verified?.runId);
+  const runs = Map.groupBy(sorted, ({ verified }) => verified?.runId);
   const isByName = submissions.some(({ verified, sitting }) => !sitting && verified?.otherValues === false);
   return sorted.map((submission) => {
     const { verified, label } = submission;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import type { ClassClient } from '../live/client';
 import { ClassError, type ClassProblem } from '../live/protocol';
 import type { Input, InputReceipt } from './protocol';
@@ -25,7 +24,7 @@ export function sendBatch(server: ClassClient, sitting: string, input: Input): P
 export async function sendStoredInput(server: ClassClient, student: string, storage: SittingStorage): Promise<void> {
   const { snapshots, input } = await storedItems(storage, student);
 
-  for (const [branch, items] of groupBy(input, (item) => item.branch)) {
+  for (const [branch, items] of Map.groupBy(input, (item) => item.branch)) {
     const hasSnapshot = snapshots.some((snapshot) => snapshot.branch === branch);
     try {
       for (const run of unbrokenRuns(items)) {

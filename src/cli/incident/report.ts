@@ -8,7 +8,6 @@ import type { LogLine } from '../../incidents/logs/parse';
 import { printable } from '../../incidents/problems';
 import type { Step } from '../../incidents/step';
 import { clockFor, clockText, dateText, zoneText } from '../../incidents/time-text';
-import { groupBy } from '../../kernel/group';
 import type { Language } from '../../text/translated';
 import { reportMessages } from './messages';
 
@@ -32,7 +31,7 @@ export function incidentText(story: Story, log: readonly LogLine[] | null, langu
     ];
   };
   const stamp = (time: number) => `${dateText(time, zone)} ${clockText(time, zone)}`;
-  const byStep = groupBy(events, ({ step }) => step);
+  const byStep = Map.groupBy(events, ({ step }) => step);
   const stepLines = (step: Step, at: number) => {
     const told = byStep.get(at) ?? [];
     const facts = [step.isSnapshot && t.snapshot, step.dc && `DC ${shortNode(step.dc)}`, !step.isQuorate && t.noQuorum];

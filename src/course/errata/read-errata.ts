@@ -73,7 +73,7 @@ function errataOf(source: Source, known: readonly Erratum[], report: Report): Er
   );
 }
 
-const exactly = (command: string) => `^${normalize(command).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}$`;
+const exactly = (command: string) => `^${RegExp.escape(normalize(command))}$`;
 
 function compile(entry: Entry, slide: Translated, report: Report): Erratum | undefined {
   const script = (field: 'printed' | 'if' | 'fix'): Line[] | undefined => {

@@ -1,6 +1,5 @@
 import { gzipSync, strFromU8, strToU8 } from 'fflate';
 import * as z from 'zod/mini';
-import { fromBase64, toBase64 } from '../../lab/format/files';
 import { FILES } from '../../lab/format/mistakes';
 import { gunzip } from '../../lab/format/pack';
 import { LabError } from '../../lab/format/problem';
@@ -9,8 +8,8 @@ import { RefusalError } from './refusal';
 
 /** Packs data into a single word for a chat, a form or an address. */
 export function codeOf(value: unknown): string {
-  const packed = toBase64(gzipSync(strToU8(JSON.stringify(value)), { level: 9, mtime: 0 }));
-  return `${CODE_MARK}${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}.Q`;
+  const packed = gzipSync(strToU8(JSON.stringify(value)), { level: 9, mtime: 0 });
+  return `${CODE_MARK}${packed.toBase64({ alphabet: 'base64url', omitPadding: true })}.Q`;
 }
 
 const anyFormat = z.object({ format: z.int().check(z.minimum(1)) });
@@ -31,11 +30,10 @@ export function readAs<Value>(schema: z.ZodMiniType<Value>, text: string): Value
 function parse(text: string): unknown {
   try {
     if (!text.startsWith(CODE_MARK)) return JSON.parse(text);
-    const packed = (text.split('.')[1] ?? '').replaceAll('-', '+').replaceAll('_', '/');
-    return JSON.parse(strFromU8(gunzip(fromBase64(packed), 'code', TEXT_MAX, FILES.damaged())));
+    const packed = Uint8Array.fromBase64(text.split('.')[1] ?? '', { alphabet: 'base64url' });
+    return JSON.parse(strFromU8(gunzip(packed, 'code', TEXT_MAX, FILES.damaged())));
   } catch (error) {
-    if (error instanceof SyntaxError || error instanceof DOMException || error instanceof LabError)
-      throw new RefusalError('unreadable');
+    if (error instanceof SyntaxError || error instanceof LabError) throw new RefusalError('unreadable');
     throw error;
   }
 }

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { daemonAttemptsOf } from '../../analysis/refusals/daemon-attempts';
 import { entryOf } from '../../kernel/records';
 import type { Runtime } from '../../kernel/runtime';
@@ -55,7 +56,7 @@ function hasOutdatedRun({ machines }: World, from: string): boolean {
   return runs.some(({ task, device: id, parameters }) => {
     if (task.kind !== 'fence') return false;
     const device = entryOf(devices, id);
-    return !device || JSON.stringify(agentParameters(device, task.target)) !== JSON.stringify(parameters);
+    return !device || !deepEqual(agentParameters(device, task.target), parameters);
   });
 }
 

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { EditorText } from '../../simulation/editor-texts';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
@@ -205,7 +206,7 @@ export class Autosave {
       ...(this.#failure?.file && { file: this.#failure.file }),
       ...(present.editors.length > 0 && { editors: present.editors.map(({ recovery }) => recovery) }),
     };
-    if (JSON.stringify(view) === JSON.stringify(this.#view)) return;
+    if (deepEqual(view, this.#view)) return;
 
     this.#view = view;
     this.#options.changed();

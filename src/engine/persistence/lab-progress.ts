@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { entryOf, setEntry } from '../../kernel/records';
 import { bestGrade } from '../../lab/grading/grade';
 import { isClusterId } from '../clusters/cluster';
@@ -114,7 +115,7 @@ export class LabProgress {
   }
 
   #set(lab: string, mark: Mark): boolean {
-    if (JSON.stringify(entryOf(this.#marks, lab)) === JSON.stringify(mark)) return false;
+    if (deepEqual(entryOf(this.#marks, lab), mark)) return false;
     this.#marks = { ...this.#marks, [lab]: mark };
     this.#writeMarks();
     return true;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import { awaitsGrading } from '../../lab/grading/display';
 import { covers, rankOf, scoreOf } from '../../lab/grading/score';
@@ -106,7 +105,7 @@ export const byRank = (a: KeptResult, b: KeptResult) => a.rank - b.rank;
  * attempt at an imported lab, later and worse ones stay too, since a corrected goal may ask for just what undid the old one.
  */
 export function bestOf(results: readonly KeptResult[], groupOf: (result: KeptResult) => string): KeptResult[] {
-  return [...groupBy(results, groupOf).values()].flatMap((group) => {
+  return [...Map.groupBy(results, groupOf).values()].flatMap((group) => {
     const isReplaced = ({ attempt, rank }: KeptResult, at: number) =>
       group.some(
         (other, place) =>

@@ -1,5 +1,4 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { toBase64 } from '../../lab/format/files';
 import { peekInode } from '../../machine/files';
 import { momentOf, runOf, runSchema } from '../class/run';
 import { typedSteps } from '../class/transcript';
@@ -107,7 +106,7 @@ test('what the browser does is replayed and undone, also where it is cut short',
 }, 60_000);
 
 const send = (name: string, bytes: Uint8Array, replace = false) =>
-  answerUpload(engine, 1, { name, content: toBase64(bytes), replace });
+  answerUpload(engine, 1, { name, content: bytes.toBase64(), replace });
 const fetched = (path: string) => download(engine.world, engine.terminals.portOf(1)?.shell, path);
 const inodeAt = (machine: string, path: string) => {
   const found = engine.world.machines[machine];
@@ -135,7 +134,7 @@ test('an upload arrives intact, overwrites only when told to, and is undone and 
   // A result carries the log in another form.
   const run = runSchema.parse(JSON.parse(JSON.stringify(runOf(await engine.act(() => engine.timeline.log.moment)))));
   expect(typedSteps(run).map(({ text }) => text)).toContain(`# upload ${name}`);
-  expect(JSON.stringify(momentOf(run))).toContain(toBase64(EVERY_BYTE));
+  expect(JSON.stringify(momentOf(run))).toContain(EVERY_BYTE.toBase64());
 }, 60_000);
 
 test('files come and go as the innermost shell, and within the limits', async () => {

@@ -49,7 +49,8 @@ export async function shareRun(engine: Engine): Promise<SharedRun> {
     release: RELEASE,
     outcome: verdicts && recordOutcome(verdicts),
   };
-  return { run: toText(gzipSync(strToU8(JSON.stringify(link)), { level: 9 })), print };
+  const packed = gzipSync(strToU8(JSON.stringify(link)), { level: 9 });
+  return { run: packed.toBase64({ alphabet: 'base64url', omitPadding: true }), print };
 }
 
 /** Replays a run and makes its world the present one. A run that cannot be replayed changes nothing. */
@@ -119,17 +120,7 @@ function truncated(moment: Moment): Moment {
 }
 
 async function read(run: string): Promise<RunLink> {
-  const link = JSON.parse(await unpackWorld(toBytes(run))) as RunLink;
+  const link = JSON.parse(await unpackWorld(Uint8Array.fromBase64(run, { alphabet: 'base64url' }))) as RunLink;
   if (link.format !== 1 && link.format !== 2) throw new Error('it needs a newer release of Quorate');
   return { ...link, moment: readMoment(link.moment) };
-}
-
-function toText(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
-}
-
-function toBytes(text: string): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) => character.charCodeAt(0));
 }

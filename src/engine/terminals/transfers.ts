@@ -1,7 +1,6 @@
 /** Moves files into and out of a machine, in the directory and with the rights of a terminal's shell. */
 
 import type { Runtime } from '../../kernel/runtime';
-import { fromBase64 } from '../../lab/format/files';
 import { bytesOf, textOf } from '../../machine/bytes';
 import {
   FileError,
@@ -78,7 +77,7 @@ export function upload(
     const present = peekInode(machine, path, { as, follow: false });
     const target = present && peekInode(machine, path, { as });
     if (present && (target?.kind !== 'file' || target.control)) throw new TransferError('not-regular');
-    const content = textOf(fromBase64(file.content));
+    const content = textOf(Uint8Array.fromBase64(file.content));
     const failure = volumeAt(machine, path)?.failure;
     if (failure || content.length > charactersLeft(machine)) throw new FileError(failure ?? 'ENOSPC', path);
     runtime.transact((world) => {

@@ -1,5 +1,4 @@
 /** Finds the command behind each difference between the start and the end. */
-import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import { effectsBetween } from '../../lab/effects';
 import { topicOf } from '../../lab/effects/fact';
@@ -67,7 +66,7 @@ function byLifetime(change: Change): Change[] {
 export function tracedChanges(replay: Replay, start: World, end: World): TracedChange[] {
   const active = replay.played.filter(isActive);
   const steps = active.flatMap((played) => changesOf(played).map((change) => ({ change, played })));
-  const histories = groupBy(steps, ({ change }) => change.id);
+  const histories = Map.groupBy(steps, ({ change }) => change.id);
 
   const traced = lastingChanges(start, end)
     .flatMap(byLifetime)
@@ -76,7 +75,7 @@ export function tracedChanges(replay: Replay, start: World, end: World): TracedC
       played: originIn(histories.get(change.id) ?? [], change),
     }));
 
-  const own = [...groupBy(traced, ({ played }) => played)].flatMap(([played, changes]) => {
+  const own = [...Map.groupBy(traced, ({ played }) => played)].flatMap(([played, changes]) => {
     const facts = effectsBetween(played?.started ?? start, played?.after ?? end);
     const topics = new Set(facts.map(({ key }) => topicOf(key)));
     const isDirect = played !== undefined && !hasMovedServices(played);

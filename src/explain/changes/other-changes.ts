@@ -1,5 +1,4 @@
 /** The lasting changes that neither a lab's text nor its solutions make. That doesn't show that they are needless. */
-import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import type { Pause } from '../../kernel/runtime';
 import { lastingChanges } from '../../lab/effects/lasting';
@@ -55,7 +54,7 @@ async function notMadeBy(model: Replay, changes: readonly TracedChange[]): Promi
     ...lastingChanges(model.start, await restedEnd(model)),
     ...model.played.filter(isActive).flatMap(writesOf),
   ];
-  const byId = groupBy(made, ({ id }) => masked(id));
+  const byId = Map.groupBy(made, ({ id }) => masked(id));
   const keys = new Set(made.map(({ key }) => masked(key)));
   const isInModel = among(model.lines);
 
@@ -73,7 +72,7 @@ function notTaught(lab: Lab, start: World, solutions: readonly Line[], changes: 
   const isTaught = among(blocks.flatMap(({ lines }) => lines));
   const isPlayed = among(solutions);
 
-  return [...groupBy(changes, ({ played }) => played)].flatMap(([played, own]) =>
+  return [...Map.groupBy(changes, ({ played }) => played)].flatMap(([played, own]) =>
     played && isTaught(played.line) && !isPlayed(played.line) ? [] : own,
   );
 }
@@ -89,7 +88,7 @@ export async function compareWithLab(work: Replay, start: World, end: World, pau
     others = await notMadeBy(await inOwnNames(work, start, solution, pause), others);
   }
 
-  const byLine = groupBy(others, ({ played }) => played);
+  const byLine = Map.groupBy(others, ({ played }) => played);
   const lines = [...work.played, undefined].filter((played) => byLine.has(played));
   return new Map(lines.map((played) => [played, byLine.get(played)?.map(({ change }) => change) ?? []]));
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import type { Pause } from '../../kernel/runtime';
 import { type Caution, cautionText } from '../../lab/effects/cautions';
 import { describeChanges } from '../../lab/effects/lasting/describe';
@@ -57,7 +56,7 @@ function cautionRemarks(
   locate: Locate,
   needed: readonly Caution[] = [],
 ): CautionRemark[] {
-  return [...groupBy(found, ({ id }) => id)].map(([id, alike]) => {
+  return [...Map.groupBy(found, ({ id }) => id)].map(([id, alike]) => {
     const names = alike.flatMap((each) => each.names);
     const lines = alike.map(({ line }) => line);
     const isNeeded = names.every((name) => needed.some((each) => each.id === id && each.names.includes(name)));

@@ -1,5 +1,4 @@
 /** A weakness that the student has added is a caution wherever it doesn't fail the lab. */
-import { groupBy } from '../../kernel/group';
 import type { Pause } from '../../kernel/runtime';
 import type { CautionId } from '../../lab/effects/cautions/messages';
 import type { Lab } from '../../lab/format/model';
@@ -50,7 +49,7 @@ export async function toleratedRemarks(
 ): Promise<CautionRemark[]> {
   const untold = (await toleratedIn(lab, end, references, pause)).filter(({ id }) => !isToldBy(told, id));
 
-  return [...groupBy(untold, ({ id }) => id)].map(([id, alike]) => {
+  return [...Map.groupBy(untold, ({ id }) => id)].map(([id, alike]) => {
     const texts = new Map(alike.map(({ text }) => [text.en, text]));
     const { advice } = alike[0];
     return { id, command: null, text: joined(...texts.values(), ...(advice ? [advice] : [])) };

@@ -2,7 +2,6 @@
 import { clustersOf } from '../../analysis/facts/clusters';
 import { primitivesIn } from '../../analysis/facts/primitives';
 import { selectedResources } from '../../analysis/facts/selected-resources';
-import { groupBy } from '../../kernel/group';
 import type { Check, Trial } from '../../lab/format/model';
 import { afterActions, asHandedIn } from '../../lab/grading/after-actions';
 import { unwatched } from '../../lab/grading/invariants';
@@ -24,7 +23,7 @@ function placesIn(expression: string, world: World): Translated | undefined {
     .filter((id) => asked.some(([, name = '', suffix]) => (suffix ? id.startsWith(name) : id === name)));
   if (ids.length === 0) return undefined;
 
-  const places = [...groupBy(ids, (id) => selectedResources(world, id)[0]?.machines.join(', ') ?? '')];
+  const places = [...Map.groupBy(ids, (id) => selectedResources(world, id)[0]?.machines.join(', ') ?? '')];
   const ko = places.map(([on, some]) => `${some.join(', ')} 리소스는 ${on ? `${on}에서 실행 중` : '중지 상태'}`);
   const en = places.map(([on, some]) => `${some.join(', ')} ${on ? `ran on ${on}` : "didn't run"}`);
   return { ko: `${ko.join(', ')}입니다.`, en: `${en.join('; ')}.` };

@@ -1,5 +1,4 @@
 /** The words of the student's lines that may be slips. None is told without a replay. */
-import { groupBy } from '../../kernel/group';
 import type { Lab } from '../../lab/format/model';
 import type { World } from '../../world/world';
 import { align } from '../changes/alignment';
@@ -133,7 +132,7 @@ export function candidatesOf(inquiry: Inquiry): Candidate[] {
   );
   const onAnyMachine = ({ machine, command }: Line) => renamed(command, machine, '');
 
-  const slips = groupBy(proposals, ({ own, difference }) =>
+  const slips = Map.groupBy(proposals, ({ own, difference }) =>
     JSON.stringify([onAnyMachine(own.line), correctionOf(difference)]),
   );
   const ranked = [...slips.values()].map((alike) => {

@@ -35,7 +35,7 @@ export function correctionBetween(wrong: string, right: string): Correction {
 
 /** A word may also occur inside a longer one, or earlier as a name or a search pattern. */
 export function positionOf(word: string, text: string): number {
-  const whole = new RegExp(`(?<![\\w-])${word.replace(/\W/g, '\\$&')}(?![\\w-])`, 'g');
+  const whole = new RegExp(`(?<![\\w-])${RegExp.escape(word)}(?![\\w-])`, 'g');
   return [...text.matchAll(whole)].at(-1)?.index ?? text.indexOf(word);
 }
 

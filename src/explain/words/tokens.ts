@@ -1,5 +1,5 @@
 /** Commands are compared word by word, and saved files line by line. */
-import { distance } from '../../text/nearest';
+import { distance } from 'fastest-levenshtein';
 import { saveOf } from '../work/saves';
 
 export interface Token {
@@ -81,12 +81,10 @@ export const overwrittenBy = (command: string): string | undefined =>
 /** The names, addresses and values in a text. */
 export const namesIn = (text: string): string[] => text.match(/\w(?:[\w.-]*\w)?/g) ?? [];
 
-const escaped = (text: string) => text.replace(/\W/g, '\\$&');
-
 /** Whether a text has a value that isn't part of a longer name or address. */
 export const hasValue = (text: string, value: string): boolean =>
-  new RegExp(`(?<![\\w.-])${escaped(value)}(?!\\w|\\.\\w|-(?!clone))`).test(text);
+  new RegExp(`(?<![\\w.-])${RegExp.escape(value)}(?!\\w|\\.\\w|-(?!clone))`).test(text);
 
 /** Replaces a name wherever it isn't part of a longer one. */
 export const renamed = (text: string, from: string, to: string): string =>
-  text.replace(new RegExp(`(?<![\\w-])${escaped(from)}(?!\\w|-(?!clone))`, 'g'), () => to);
+  text.replace(new RegExp(`(?<![\\w-])${RegExp.escape(from)}(?!\\w|-(?!clone))`, 'g'), () => to);

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import { weakMemoizeBy } from '../../kernel/memoize';
 import type { Pause } from '../../kernel/runtime';
 import type { Lab } from '../../lab/format/model';
@@ -72,9 +73,7 @@ export class Replay {
   /** Plays a later state of the same work, without playing the lines again that it begins with. Throws MistakeError. */
   async continued({ lines, pause = 0 }: Omit<Work, 'start'>): Promise<Replay> {
     const known = this.lines;
-    const same = lines.map((line, at) =>
-      JSON.stringify(line) === JSON.stringify(known[at]) ? (known[at] ?? line) : line,
-    );
+    const same = lines.map((line, at) => (deepEqual(line, known[at]) ? (known[at] ?? line) : line));
     return (await new Replay(this.lab, this.start, this.played, pause, this.yields).with(same)) as Replay;
   }
 

@@ -1,5 +1,4 @@
 import { domainNameIn, guestsOn, VIRTUAL_DOMAIN } from '../../agents/facts/virtual-domain';
-import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -24,7 +23,7 @@ export function guestsRunningTwice(world: World): Duplicate[] {
     .filter(isUp)
     .flatMap((node) => guestsOn(node).map(({ name }) => ({ node, domain: name })));
 
-  return [...groupBy(copies, ({ domain }) => domain)].flatMap(([domain, same]) => {
+  return [...Map.groupBy(copies, ({ domain }) => domain)].flatMap(([domain, same]) => {
     if (same.length < 2) return [];
     const [resource] = same.flatMap(({ node }) => resourceOf(node, domain) ?? []);
     const uuids = new Set(same.map(({ node }) => entryOf(node.libvirt?.domains, domain)?.uuid));

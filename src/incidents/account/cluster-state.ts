@@ -1,6 +1,5 @@
 /** What runs where at one moment, as a CIB or crm_mon's XML records it. */
 
-import { groupBy } from '../../kernel/group';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import type { Node, Primitive } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
@@ -68,7 +67,7 @@ export function stateOf(result: SchedulerResult, step: number, time: number): Cl
   const { cluster } = result;
   const idle = [...conditionsOf(result, { time, sources: [] }).values()].filter(({ why }) => why);
   const primitives = cluster.all.filter((each): each is Primitive => each.kind === 'primitive' && !each.orphan);
-  const resources = [...groupBy(primitives, ({ baseId }) => baseId)].map(([id, instances]): ResourceState => {
+  const resources = [...Map.groupBy(primitives, ({ baseId }) => baseId)].map(([id, instances]): ResourceState => {
     const { top } = instances[0] as Primitive;
     const places = instances
       .filter(({ status }) => !status.failed)

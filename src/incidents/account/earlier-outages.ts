@@ -1,6 +1,5 @@
 /** What is down in pasted statuses that a later one replaces. */
 
-import { groupBy } from '../../kernel/group';
 import type { MonitorStatus } from '../files/crm-mon';
 import { say } from '../pasted/messages';
 import { type ClusterState, isDown, type ResourceState } from './cluster-state';
@@ -80,18 +79,20 @@ export function withEarlierOutages(
   if (outages.length === 0) return down;
 
   // A recording of `watch` shows the same outage many times.
-  const firsts = [...groupBy(outages, ({ id, lack }) => `${id} ${lack}`).values()].map(([first]) => first);
-  const earlier = [...groupBy(firsts, ({ state, lack }) => `${states.indexOf(state)} ${lack}`).values()].map((same) => {
-    const [{ lack, state }] = same;
-    const names = same.map(({ id }) => id).join(', ');
-    const isEarlier = whole.some((status) => status.state === state && isDatedBefore(status, lastAlone));
-    const text = say((t) => {
-      const seen = t[lack](isEarlier ? t.earlierStatus : t.otherStatus, names);
-      return state.isQuorate === false ? `${seen} ${t.hadNoQuorum}` : seen;
-    });
+  const firsts = [...Map.groupBy(outages, ({ id, lack }) => `${id} ${lack}`).values()].map(([first]) => first);
+  const earlier = [...Map.groupBy(firsts, ({ state, lack }) => `${states.indexOf(state)} ${lack}`).values()].map(
+    (same) => {
+      const [{ lack, state }] = same;
+      const names = same.map(({ id }) => id).join(', ');
+      const isEarlier = whole.some((status) => status.state === state && isDatedBefore(status, lastAlone));
+      const text = say((t) => {
+        const seen = t[lack](isEarlier ? t.earlierStatus : t.otherStatus, names);
+        return state.isQuorate === false ? `${seen} ${t.hadNoQuorum}` : seen;
+      });
 
-    return { text, time: null, sources: state.sources };
-  });
+      return { text, time: null, sources: state.sources };
+    },
+  );
   const atEnd = lasting.length > 0 ? down : down.map((told) => ({ ...told, text: say((t) => t.nothingDownAtEnd) }));
 
   return [...earlier, ...unlistedIn(last.state, firsts), ...atEnd];

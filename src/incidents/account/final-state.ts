@@ -1,6 +1,5 @@
 /** The state when the files end, and what is still wrong then. */
 
-import { groupBy } from '../../kernel/group';
 import { NEVER } from '../evidence/source';
 import type { LogFacts } from '../logs/facts';
 import { isAttempted, ofKind, type StoryEvent } from '../story/events';
@@ -26,11 +25,11 @@ function placements(places: readonly Place[], isCurrent = true): Statement[] {
   const shown = places.filter(
     ({ resource, node, role }) => role === 'promoted' || !promoted.has(`${resource} ${node}`),
   );
-  const rows = [...groupBy(shown, ({ resource, role }) => `${resource} ${role}`).values()].map((own) => ({
+  const rows = [...Map.groupBy(shown, ({ resource, role }) => `${resource} ${role}`).values()].map((own) => ({
     ...(own[0] as Place),
     nodes: [...new Set(own.map(({ node }) => node))].sort(),
   }));
-  return [...groupBy(rows, ({ role, nodes }) => `${role} ${nodes}`).values()].map((same) => {
+  return [...Map.groupBy(rows, ({ role, nodes }) => `${role} ${nodes}`).values()].map((same) => {
     const { role, nodes: where } = same[0] as (typeof rows)[number];
     const names = same.map(({ resource }) => resource);
     return statement(
@@ -212,7 +211,7 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
     ...open.map(({ resource, role, sources }) =>
       statement(({ t }) => (role === 'promoted' ? t.notPromoted(resource) : t.stopped(resource, false)), sources),
     ),
-    ...[...groupBy(unknown, ({ role }) => role)].map(([role, own]) =>
+    ...[...Map.groupBy(unknown, ({ role }) => role)].map(([role, own]) =>
       statement(
         ({ t, list }) => t.unknown(list(own.map(({ resource }) => resource)), own.length > 1, role === 'promoted'),
         own.flatMap(({ sources }) => sources),

@@ -2,7 +2,6 @@
 
 import { reviewCib } from '../../analysis/review/cib';
 import { EXPLICIT_RULE_IDS } from '../../analysis/review/rule-ids';
-import { groupBy } from '../../kernel/group';
 import type { Translated } from '../../text/translated';
 import type { Run } from '../evidence/run';
 import { byTime, NEVER } from '../evidence/source';
@@ -110,7 +109,7 @@ export function findingsOf(
       (concluded.time >= time - 1_000 || (hasAllLogs && !endsInLoss)) &&
       watchedFrom <= since + 1_000 &&
       !wasOutOfTouch(concluded.witness, since, Math.max(time, concluded.time), facts));
-  const runsOf = groupBy(gathered.runs, ({ resource }) => resource);
+  const runsOf = Map.groupBy(gathered.runs, ({ resource }) => resource);
   // A service that starts or is promoted without a probe or a stop before it was down when the logs begin.
   const beginsInOutage = ofKind(events, 'action')
     .flatMap(({ verb, resources }) => (verb === 'Start' || verb === 'Promote' ? resources : []))

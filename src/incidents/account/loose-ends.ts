@@ -1,6 +1,5 @@
 /** What the logs say beyond the events: other signs of trouble, and the important lines that were not understood. */
 
-import { groupBy } from '../../kernel/group';
 import { placeKey } from '../evidence/sightings';
 import { between, byTime, type Source } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
@@ -48,7 +47,7 @@ function alike<Each extends Fact>(
   keyOf: (fact: Each) => string,
   say: (fact: Each, words: Words) => string,
 ) {
-  return [...groupBy(facts, keyOf).values()].slice(0, KINDS_MAX).map((same) => ({
+  return [...Map.groupBy(facts, keyOf).values()].slice(0, KINDS_MAX).map((same) => ({
     ...counted(
       same.map(({ source }) => source),
       (words) => say(same[0] as Each, words),
@@ -62,7 +61,7 @@ function systemErrors({ unrecognised }: LogFacts, quote: Quote) {
   const lines = unrecognised.filter(
     (line) => line.daemon && !line.isUnstamped && systemErrorIn(line) && !ROUTINE.test(line.text),
   );
-  return [...groupBy(lines, (line) => `${line.node} ${systemErrorIn(line)} ${line.daemon}`).values()]
+  return [...Map.groupBy(lines, (line) => `${line.node} ${systemErrorIn(line)} ${line.daemon}`).values()]
     .slice(0, SHOWN_MAX)
     .map((same) =>
       counted(same, ({ language, nodes }) =>
@@ -183,7 +182,7 @@ export function unrecognisedLines(
   if (lines.length === 0) return [];
   const total = statement(({ t }) => t.unrecognised(lines.length), lines);
   if (!quote) return [total];
-  const examples = [...groupBy(lines, ({ text }) => withoutNumbers(text).slice(0, 60)).values()]
+  const examples = [...Map.groupBy(lines, ({ text }) => withoutNumbers(text).slice(0, 60)).values()]
     .sort(([a], [b]) => Number(b?.level === 'error') - Number(a?.level === 'error'))
     .filter(([line], at) => at < SHOWN_MAX || isFatal(line.text))
     .map((same) => counted(same, () => shortened(quote(withDaemon(same[0] as LogLine)))));

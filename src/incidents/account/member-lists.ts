@@ -1,6 +1,5 @@
 /** What corosync's member lists show where the lines about joining and leaving are missing. */
 
-import { groupBy } from '../../kernel/group';
 import { between } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import { type FencingEvent, ofKind, type StoryEvent } from '../story/events';
@@ -63,7 +62,7 @@ export function stillGone(event: StoryEvent & { node: string }, facts: LogFacts)
 /** Whether a node starts or joins in a running cluster before it has left. Such logs may begin in the aftermath of a failure. */
 export function beginsWithNodeAway(facts: LogFacts): boolean {
   const firstOfEach = (all: readonly Fact[]) =>
-    [...groupBy(all, ({ witness }) => witness).values()].map(([first]) => first);
+    [...Map.groupBy(all, ({ witness }) => witness).values()].map(([first]) => first);
   const openings = firstOfEach(facts.of('start', 'transition-end', 'result'));
   const wasRunning = openings.some(({ kind }) => kind !== 'start');
   // A node is probed when it joins.

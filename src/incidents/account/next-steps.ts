@@ -1,6 +1,5 @@
 /** The commands that show more about the programs that reported trouble. None of them changes the cluster. */
 
-import { groupBy } from '../../kernel/group';
 import { type Component, subjectOf } from '../logs/components';
 import type { LogLine } from '../logs/parse';
 import { isUnnamed } from '../logs/writer';
@@ -43,7 +42,7 @@ function commandsFor(line: LogLine): readonly string[] {
 
 /** `lines` has the gravest first. */
 export function nextSteps(lines: readonly LogLine[]): Statement[] {
-  return [...groupBy(lines.filter(subjectOf), ({ node }) => node)].slice(0, HOSTS_MAX).map(([node, own]) => {
+  return [...Map.groupBy(lines.filter(subjectOf), ({ node }) => node)].slice(0, HOSTS_MAX).map(([node, own]) => {
     const commands = [...new Set(own.flatMap(commandsFor))].slice(0, COMMANDS_MAX).map((command) => `"${command}"`);
     return statement(({ language }) => lineMessages[language].fetch(commands.join(', '), isUnnamed(node) ? '' : node));
   });

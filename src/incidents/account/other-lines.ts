@@ -1,6 +1,5 @@
 /** Somebody chose the lines of an excerpt, so those that were understood are told even if they add up to no event. */
 
-import { groupBy } from '../../kernel/group';
 import type { Run } from '../evidence/run';
 import { placeKey } from '../evidence/sightings';
 import { between, NEVER } from '../evidence/source';
@@ -72,7 +71,7 @@ export function otherLines(
   const tell = (fact: Fact) =>
     statement((words) => lineSentence(fact, fact.source, words, () => '') ?? '', [fact.source]);
   const told = facts.all.filter(isNews).map((fact) => ({ ...tell(fact), time: fact.time }));
-  const byText = groupBy(told, ({ text }) => text.en);
+  const byText = Map.groupBy(told, ({ text }) => text.en);
   const distinct = told.filter(
     (each) =>
       each.text.en !== '' && between(byText.get(each.text.en) ?? [], each.time - SAME_CHANGE_MS, each.time)[0] === each,

@@ -1,6 +1,5 @@
 /** Outages in words. Bounds are rounded outwards, and a figure is "about" only if they are within two seconds of it. */
 
-import { groupBy } from '../../kernel/group';
 import { type Bounds, NEVER } from '../evidence/source';
 import { storyMessages } from '../story/messages';
 import type { Outage } from './outage';
@@ -56,7 +55,7 @@ export function outageStatements(outages: readonly Outage[], clock: (time: numbe
   const longestFirst = outages.toSorted(
     (a, b) => Number(b.to.latest === NEVER) - Number(a.to.latest === NEVER) || b.minMs - a.minMs,
   );
-  return [...groupBy(longestFirst, wording).values()].map((same) =>
+  return [...Map.groupBy(longestFirst, wording).values()].map((same) =>
     statement(
       (words) => sentenceOf(same, words, clock),
       same.flatMap(({ sources }) => sources),

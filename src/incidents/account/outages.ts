@@ -1,6 +1,5 @@
 /** The times in which a resource served on no node, with bounds that follow from the evidence. */
 
-import { groupBy } from '../../kernel/group';
 import { nodesIn, type Plan } from '../evidence/plans';
 import { placeKey, type Sightings } from '../evidence/sightings';
 import { type Bounds, between, byTime, NEVER, type Source } from '../evidence/source';
@@ -46,9 +45,9 @@ export function serviceTest({ kinds }: Sightings, facts: LogFacts): (resource: s
 
 export function availabilityOf(evidence: OutageEvidence): Availability {
   const { runs, facts, sightings } = evidence;
-  const ofPlace = groupBy(runs, placeKey);
+  const ofPlace = Map.groupBy(runs, placeKey);
   const actions = facts.of('action');
-  const beliefs = groupBy(
+  const beliefs = Map.groupBy(
     [
       ...actions
         .filter(({ verb, details }) => verb !== 'Start' && !/^Stopped/.test(details))
@@ -67,10 +66,10 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
   const cloned = clonedResources(facts);
   const isService = serviceTest(sightings, facts);
   const [absences, resets] = [
-    groupBy([...evidence.absences, ...impliedAbsences(evidence)], ({ node }) => node),
-    groupBy(resetsOf(evidence), ({ node }) => node),
+    Map.groupBy([...evidence.absences, ...impliedAbsences(evidence)], ({ node }) => node),
+    Map.groupBy(resetsOf(evidence), ({ node }) => node),
   ];
-  const stalls = groupBy(facts.of('stall'), ({ witness }) => witness);
+  const stalls = Map.groupBy(facts.of('stall'), ({ witness }) => witness);
   const places = [...new Set([...ofPlace.keys(), ...sightings.places.keys(), ...beliefs.keys()])].map((key) => {
     const [resource = '', node = ''] = key.split(' ');
     const own = {
@@ -94,7 +93,7 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
   const reunions = reunionsOf(facts, resets);
   const watch = watcher(evidence);
   const found: Availability = { outages: [], places: [], missing: [] };
-  for (const [resource, own] of groupBy(places, (place) => place.resource)) {
+  for (const [resource, own] of Map.groupBy(places, (place) => place.resource)) {
     const kind = sightings.kinds.get(resource);
     if (!isService(resource)) continue;
     const timelinesFor = (role: Role) => new Map(own.map((place) => [place.node, timelineOf(place, role)]));
@@ -287,7 +286,7 @@ function outagesIn(
     }
     downSince = null;
   };
-  for (const [time, together] of groupBy(
+  for (const [time, together] of Map.groupBy(
     changes.sort((a, b) => (a.time === b.time ? 0 : a.time - b.time)),
     (change) => change.time,
   )) {

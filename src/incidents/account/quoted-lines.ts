@@ -1,6 +1,5 @@
 /** Tells lines whose wording is unknown by what any line shows: who wrote it, where, how gravely and how often. */
 
-import { groupBy } from '../../kernel/group';
 import { componentOf } from '../logs/components';
 import { GRAVITY, gravityOf, isBadEnd, severityOf } from '../logs/gravity';
 import type { LogLine } from '../logs/parse';
@@ -40,7 +39,7 @@ export function quotedLines(
   max = QUOTED_MAX,
 ): Statement[] {
   const all = [...new Set([...(pair ?? []), ...lines])];
-  const groups = [...groupBy(all, repeatKey).values()];
+  const groups = [...Map.groupBy(all, repeatKey).values()];
   const describe = (same: (typeof groups)[number], { t, language }: Words) => {
     const [line] = same;
     const own = lineMessages[language];

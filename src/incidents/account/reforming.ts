@@ -1,6 +1,5 @@
 /** A membership that forms again and again, which no single line shows. */
 
-import { groupBy } from '../../kernel/group';
 import type { LogLine } from '../logs/parse';
 import { lineMessages } from './line-messages';
 import { type Statement, statement } from './statement';
@@ -19,4 +18,4 @@ function reforming(lines: readonly LogLine[]): Statement[] {
 }
 
 export const reformingsIn = (lines: readonly LogLine[]): Statement[] =>
-  [...groupBy(lines, ({ node }) => node).values()].flatMap(reforming);
+  [...Map.groupBy(lines, ({ node }) => node).values()].flatMap(reforming);

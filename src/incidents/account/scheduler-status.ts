@@ -1,6 +1,5 @@
 /** The state that the scheduler logs before each decision. It is no event, so it is read only from excerpts. */
 
-import { groupBy } from '../../kernel/group';
 import { componentOf } from '../logs/components';
 import type { LogLine } from '../logs/parse';
 import { lineMessages } from './line-messages';
@@ -29,7 +28,7 @@ export function schedulerStatus(lines: readonly LogLine[]): Statement[] {
   const told = lines
     .filter(({ daemon }) => componentOf(daemon) === 'scheduler')
     .flatMap((line) => statusIn(line).map((each) => ({ ...each, time: line.time || null })));
-  return [...groupBy(told, ({ text }) => text.en).values()].map((same) => ({
+  return [...Map.groupBy(told, ({ text }) => text.en).values()].map((same) => ({
     ...same[0],
     sources: same.flatMap(({ sources }) => sources),
   }));

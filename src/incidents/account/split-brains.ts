@@ -1,6 +1,5 @@
 /** Traces a resource that the scheduler found active on several nodes back to the loss of contact that let it start twice. */
 
-import { groupBy } from '../../kernel/group';
 import type { Run } from '../evidence/run';
 import { between, byTime, lastBefore, NEVER, type Source } from '../evidence/source';
 import type { LogFacts } from '../logs/facts';
@@ -31,7 +30,7 @@ export function splitBrainsOf(events: readonly StoryEvent[], runs: readonly Run[
   const findings = ofKind(events, 'resource').filter(({ change }) => change === 'multiple-active');
   if (findings.length === 0) return [];
 
-  const runsOf = groupBy(runs, ({ resource }) => resource);
+  const runsOf = Map.groupBy(runs, ({ resource }) => resource);
   const losses = ofKind(events, 'node').filter(({ change }) => change === 'lost');
 
   return findings.flatMap((finding) => {

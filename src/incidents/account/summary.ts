@@ -1,6 +1,5 @@
 /** Answers the owner's questions in their order: what was down, why, what the cluster did, how it ended, and what is still wrong. */
 
-import { groupBy } from '../../kernel/group';
 import { inBoth, type Translated } from '../../text/translated';
 import { beginningOf, type FencingEvent, ofKind, type StoryEvent } from '../story/events';
 import { adviser, causeIn } from './causes';
@@ -163,7 +162,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       ? [{ topic, title: inBoth((language) => accountMessages[language].topic[topic]), episode, statements }]
       : [];
   const told = (own: readonly StoryEvent[]): Statement[] =>
-    [...groupBy(own, (event) => tell(event).en).values()].map((same) => {
+    [...Map.groupBy(own, (event) => tell(event).en).values()].map((same) => {
       const first = same[0] as StoryEvent;
       const text = tell(first);
       const counted = statement(({ t, language }) =>

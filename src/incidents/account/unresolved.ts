@@ -1,6 +1,5 @@
 /** Troubles that the files show beginning and not ending. */
 
-import { groupBy } from '../../kernel/group';
 import type { Run } from '../evidence/run';
 import { placeKey } from '../evidence/sightings';
 import { between, NEVER, type Source } from '../evidence/source';
@@ -16,7 +15,7 @@ const RUN_MS = 2_000;
 
 /** What a status would show of failures, for files that end without one. */
 export function openFailures(events: readonly StoryEvent[], runs: readonly Run[], facts: LogFacts): Statement[] {
-  const successes = groupBy(
+  const successes = Map.groupBy(
     runs.filter(({ isFailure }) => !isFailure),
     ({ resource }) => resource,
   );
@@ -46,7 +45,7 @@ export function openFailures(events: readonly StoryEvent[], runs: readonly Run[]
     );
   // The scheduler repeats a ban in every run for as long as it holds.
   const lastRun = facts.of('transition').at(-1)?.time ?? 0;
-  const bans = groupBy(between(facts.of('threshold'), lastRun - RUN_MS, NEVER), ({ resource }) =>
+  const bans = Map.groupBy(between(facts.of('threshold'), lastRun - RUN_MS, NEVER), ({ resource }) =>
     resource.replace(/:\d+$/, ''),
   );
   return [

@@ -1,6 +1,5 @@
 /** Statuses that disagree, in words. */
 
-import { groupBy } from '../../kernel/group';
 import { baseName } from '../../machine/files';
 import { storyMessages } from '../story/messages';
 import { causedBy } from './causes';
@@ -66,7 +65,7 @@ function doubledIn({ views, difference }: Disagreement) {
       ),
     );
 
-  return [...groupBy(places, ({ id, role }) => `${id} ${role}`).values()]
+  return [...Map.groupBy(places, ({ id, role }) => `${id} ${role}`).values()]
     .filter((same) => same.some(({ state }) => state !== same[0].state) && !arePromotedTogether(same))
     .map((same) => ({
       ...same[0],
@@ -107,7 +106,7 @@ function disagreementStatements(disagreement: Disagreement, isPast: boolean): St
   if (areStrangers(views))
     return [opening, ...dating, ...partitions, statement(({ language }) => viewMessages[language].strangers, sources)];
 
-  const alike = groupBy(doubledIn(disagreement), ({ role, where, mayBeClone }) => `${role} ${where} ${mayBeClone}`);
+  const alike = Map.groupBy(doubledIn(disagreement), ({ role, where, mayBeClone }) => `${role} ${where} ${mayBeClone}`);
   const doubled = [...alike.values()].map((same) => {
     const [{ role, where, mayBeClone }] = same;
     const told = statement(({ language, nodes, list }) => {

@@ -1,6 +1,5 @@
 /** For how long the files would show that a resource had started, on whichever node. */
 
-import { groupBy } from '../../kernel/group';
 import type { Plan } from '../evidence/plans';
 import type { Run } from '../evidence/run';
 import { placeKey, type Sightings } from '../evidence/sightings';
@@ -57,8 +56,8 @@ export function watcher({
     const endOfSecond = from - (from % 1_000) + STAMP_MS;
     return coverage !== undefined && showsStarts(resource, node) && coverage.from <= endOfSecond && coverage.to >= to;
   };
-  const results = groupBy(runs.filter(isStart), placeKey);
-  const begins = groupBy(facts.of('begin').filter(isStart), ({ resource }) => resource);
+  const results = Map.groupBy(runs.filter(isStart), placeKey);
+  const begins = Map.groupBy(facts.of('begin').filter(isStart), ({ resource }) => resource);
   const looks: (Plan | { readonly time: number })[] = [...sightings.times, ...plans].sort(byTime);
   const changes = events.filter(({ kind }) => kind === 'node' || kind === 'quorum' || kind === 'fencing');
   const lastActivity = Math.max(runs.at(-1)?.time ?? 0, plans.at(-1)?.time ?? 0) - SAME_EVENT_WINDOW_MS;

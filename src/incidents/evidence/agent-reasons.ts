@@ -1,6 +1,5 @@
 /** Finds the agent's own words for a failure whose result gives no reason. */
 
-import { groupBy } from '../../kernel/group';
 import type { LogFacts } from '../logs/facts';
 import type { Run } from './run';
 import { placeKey } from './sightings';
@@ -11,8 +10,10 @@ const LAST_WORDS_MS = 3_000;
 
 /** `runs` are in the order of time. */
 export function addAgentReasons(runs: readonly Run[], facts: LogFacts): void {
-  const outputs = groupBy(facts.of('agent-output'), ({ resource, witness }) => placeKey({ resource, node: witness }));
-  const recorded = groupBy(
+  const outputs = Map.groupBy(facts.of('agent-output'), ({ resource, witness }) =>
+    placeKey({ resource, node: witness }),
+  );
+  const recorded = Map.groupBy(
     facts.of('recorded-failure').filter(({ reason }) => reason),
     placeKey,
   );

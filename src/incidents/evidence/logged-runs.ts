@@ -1,6 +1,5 @@
 /** The operations that the logs report. A node's own word comes first; for one without a log, the DC's or the CIB's has to do. */
 
-import { groupBy } from '../../kernel/group';
 import type { Fact, LogFacts } from '../logs/facts';
 import { readDate } from '../logs/stamp';
 import type { Operation } from '../logs/wordings';
@@ -64,7 +63,7 @@ export function loggedRuns(facts: LogFacts): Run[] {
 }
 
 function addEchoes(runs: Run[], facts: LogFacts): void {
-  const failed = groupBy(runs.filter((run) => run.isFailure).sort(byTime), placeKey);
+  const failed = Map.groupBy(runs.filter((run) => run.isFailure).sort(byTime), placeKey);
   const echoed = new Map<string, number>();
   for (const fact of facts.of('failure-echo').filter(({ task }) => TASKS.test(task))) {
     const { time, result, timeoutMs, source } = fact;
@@ -89,7 +88,7 @@ function verdictsOf(facts: LogFacts): Fact<'verdict'>[] {
 }
 
 function addVerdicts(runs: Run[], facts: LogFacts): void {
-  const own = groupBy(runs, keyOf);
+  const own = Map.groupBy(runs, keyOf);
   const heard = new Map<string, number>();
   for (const fact of verdictsOf(facts).filter(({ task }) => TASKS.test(task))) {
     const { time, result, expected, task, source } = fact;
@@ -119,7 +118,7 @@ function addVerdicts(runs: Run[], facts: LogFacts): void {
  * and a start or promotion also if the monitor that follows it was begun. The stop of a move has if its start was begun.
  */
 function addImplied(runs: Run[], facts: LogFacts): void {
-  const known = groupBy(runs.toSorted(byTime), keyOf);
+  const known = Map.groupBy(runs.toSorted(byTime), keyOf);
   const open = new Map<string, Set<Fact<'begin'>>>();
   const disturbed = new Set<string>();
   const succeed = (begin: Fact<'begin'>, { source }: Fact) => {
@@ -168,7 +167,7 @@ function isMove(stop: Fact<'begin'>, start: Fact<'begin'>, facts: LogFacts): boo
 
 /** Every node's pacemaker.log has the changes of the CIB, and with them the successes on the nodes that have no log. */
 function addHistory(runs: Run[], facts: LogFacts): void {
-  const known = groupBy(runs.toSorted(byTime), keyOf);
+  const known = Map.groupBy(runs.toSorted(byTime), keyOf);
   // The line that records an operation as pending names it, and the one with its result only repeats its transition key.
   const tasks = new Map<string, string>();
   const finished = new Set<string>();
@@ -192,8 +191,8 @@ function addHistory(runs: Run[], facts: LogFacts): void {
 function addBeginnings(runs: readonly Run[], facts: LogFacts): Set<Run> {
   const repeats = new Set<Run>();
   const firstAsked = new Map<Run, number>();
-  const begins = groupBy(facts.of('begin'), keyOf);
-  const counts = groupBy(facts.of('fail-count'), keyOf);
+  const begins = Map.groupBy(facts.of('begin'), keyOf);
+  const counts = Map.groupBy(facts.of('fail-count'), keyOf);
   const before = new Map<string, Run>();
   for (const run of runs) {
     const key = keyOf(run);

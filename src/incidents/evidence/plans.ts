@@ -1,6 +1,5 @@
 /** What the scheduler decided, run by run. Where the logs have its own words, they outweigh what Quorate's scheduler derives. */
 
-import { groupBy } from '../../kernel/group';
 import { inBoth } from '../../text/translated';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Step } from '../step';
@@ -91,7 +90,7 @@ function loggedDecision(action: Fact<'action'>): Decision {
 }
 
 function joined(decisions: readonly Decision[]): Decision[] {
-  const fates = groupBy(decisions, ({ verb, from, to, isBlocked, reason }) =>
+  const fates = Map.groupBy(decisions, ({ verb, from, to, isBlocked, reason }) =>
     [verb, from, to, isBlocked, reason?.en].join(),
   );
   return [...fates.values()].map((same) => ({
@@ -110,7 +109,7 @@ const CAUSES: readonly (readonly [RegExp, FenceNeed['cause']])[] = [
 ];
 
 function loggedNeeds(lines: readonly Fact<'unclean'>[], isQuorate: boolean): FenceNeed[] {
-  return [...groupBy(lines, ({ node }) => node)].map(([node, own]) => {
+  return [...Map.groupBy(lines, ({ node }) => node)].map(([node, own]) => {
     const { reason } = own[0] as Fact<'unclean'>;
     const [pattern, cause = 'logged'] = CAUSES.find(([each]) => each.test(reason)) ?? [];
     const about = pattern ? (pattern.exec(reason)?.[1] ?? null) : reason;
@@ -131,10 +130,10 @@ export interface Plans {
 /** `derived` are the plans of the steps. */
 export function plansOf(derived: readonly Plan[], steps: readonly Step[], facts: LogFacts): Plans {
   const found: Plans = { plans: [], missing: [], differing: [] };
-  const byName = groupBy(derived, ({ step }) => steps[step ?? -1]?.name);
+  const byName = Map.groupBy(derived, ({ step }) => steps[step ?? -1]?.name);
   const named = new Map<string, Plan>();
   const unlogged = new Set(derived);
-  const quorum = groupBy(facts.of('quorum'), ({ witness }) => witness);
+  const quorum = Map.groupBy(facts.of('quorum'), ({ witness }) => witness);
   const pending = new Map<string, Fact<'action' | 'unclean'>[]>();
   const conclude = (witness: string, last: Fact, input: string) => {
     const lines = between(pending.get(witness) ?? [], last.time - LOGGING_MS, last.time);

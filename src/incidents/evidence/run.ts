@@ -1,6 +1,5 @@
 /** The operations that really ran, from the logs and from the history in the inputs. */
 
-import { groupBy } from '../../kernel/group';
 import type { Operation } from '../logs/wordings';
 import { type Bounds, between, byTime, overlap, type Source } from './source';
 
@@ -41,7 +40,7 @@ const SLACK_MS = 2_000;
 
 /** One that both tell of counts once, with the times of the log. In the order of time. */
 export function mergeRuns(logged: readonly Run[], recorded: readonly Run[]): Run[] {
-  const known = groupBy(logged.toSorted(byTime), keyOf);
+  const known = Map.groupBy(logged.toSorted(byTime), keyOf);
   const others = recorded.filter((run) => {
     const near = between(known.get(keyOf(run)) ?? [], run.ended.earliest - 60_000, run.ended.latest + 60_000);
     const fits = (each: Run) =>

@@ -1,6 +1,5 @@
 /** Reads the XML of `crm_mon --output-as=xml` and of the older `--as-xml`. */
 
-import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { parseXml, XmlError } from '../../xml/parse';
@@ -120,7 +119,7 @@ export function readMonitorStatus(
   const instances = items('resources')
     .flatMap((each) => [...walk(each)])
     .filter(({ name }) => name === 'resource');
-  const byId = groupBy(instances, ({ attributes }) => (attributes.id ?? '').replace(/:\d+$/, ''));
+  const byId = Map.groupBy(instances, ({ attributes }) => (attributes.id ?? '').replace(/:\d+$/, ''));
   const cloned = new Set(items('resources').flatMap((each) => (each.name === 'clone' ? [...walk(each)] : [])));
   const resources = [...byId].map(([id, own]) => ({
     ...resourceOf(id, own, failures, lost),

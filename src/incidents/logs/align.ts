@@ -1,6 +1,5 @@
 /** Finds the time zones of logs that don't state theirs, from events whose time is known otherwise. */
 
-import { groupBy } from '../../kernel/group';
 import { type Input, inputName } from '../files/inputs';
 import type { Log, LogLine } from './parse';
 import { SAVED_INPUT } from './wordings';
@@ -59,7 +58,7 @@ export function alignLogs(
   statusZone: number | null = null,
 ): number | null {
   const open = () => logs.filter(({ zone }) => zone === null);
-  const executed = groupBy(inputs, ({ path }) => inputName(path));
+  const executed = Map.groupBy(inputs, ({ path }) => inputName(path));
   const executionOf = ({ text }: LogLine) => {
     const saved = SAVED_INPUT.exec(text)?.[1];
     return saved ? (executed.get(inputName(saved)) ?? []).map(({ time }) => time) : [];

@@ -1,7 +1,6 @@
 /** Corrects clocks that differ between nodes, by the events that several of them logged. */
 
 import { shortNode } from '../../analysis/why/sentence';
-import { groupBy } from '../../kernel/group';
 import type { Input } from '../files/inputs';
 import { SHARED } from './align';
 import type { Log } from './parse';
@@ -35,11 +34,11 @@ function offsetBetween(own: ReadonlyMap<string, number>, reference: ReadonlyMap<
 
 /** Shifts the lines to the clock of the usual DC, else of the longest log. Returns how far each shifted host was ahead, in ms. */
 export function correctClocks(logs: readonly Log[], inputs: readonly Input[]): Map<string, number> {
-  const led = groupBy(inputs, ({ dc }) => shortNode(dc));
+  const led = Map.groupBy(inputs, ({ dc }) => shortNode(dc));
   const weight = (host: string) => led.get(host)?.length ?? 0;
   const length = (host: string) => logs.reduce((sum, { counts }) => sum + (counts.get(host) ?? 0), 0);
   const hosts = [
-    ...groupBy(
+    ...Map.groupBy(
       logs.flatMap(({ lines }) => lines.filter(({ text }) => SHARED.test(text))),
       ({ node }) => node,
     ),

@@ -1,7 +1,6 @@
 /** What the logs state, by kind and in the order of time. */
 
 import { shortNode } from '../../analysis/why/sentence';
-import { groupBy } from '../../kernel/group';
 import { between } from '../evidence/source';
 import { subjectOf } from './components';
 import { Coverage, type Span } from './coverage';
@@ -84,7 +83,7 @@ export class LogFacts {
       } else if (looksImportant(source)) this.unrecognised.push(source);
       last.set(witness, time);
     }
-    this.#byKind = groupBy(this.#all, ({ kind }) => kind);
+    this.#byKind = Map.groupBy(this.#all, ({ kind }) => kind);
     this.names = new Map([...this.of('node-id').map(({ id, node }) => [id, node] as const), ...configured]);
     this.#nameLostIds();
     const mentioned = this.of('peer', 'result', 'unclean', 'verdict', 'stranded', 'fence-result').map(
@@ -160,7 +159,7 @@ export class LogFacts {
   /** A node's name often differs from its host's, as in `db1-hb`. A controller reports the results of its own node. */
   #ownNode(host: string): string {
     if (isUnnamed(host)) return host;
-    const own = groupBy(
+    const own = Map.groupBy(
       this.of('result').filter(({ witness, node }) => witness === host && node !== ''),
       ({ node }) => node,
     );

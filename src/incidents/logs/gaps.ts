@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import type { LogFacts } from './facts';
 
 export interface LogGap {
@@ -13,7 +12,7 @@ export function logGaps(facts: LogFacts): LogGap[] {
     const number = /Calculated transition (\d+)/i.exec(source.text)?.[1];
     return number === undefined ? [] : [{ witness, time, number: Number(number) }];
   });
-  return [...groupBy(numbered, ({ witness }) => witness)].flatMap(([node, transitions]) =>
+  return [...Map.groupBy(numbered, ({ witness }) => witness)].flatMap(([node, transitions]) =>
     transitions.flatMap(({ time, number }, at) => {
       const previous = transitions[at - 1];
       return previous && number > previous.number + 1 ? [{ node, from: previous.time, to: time }] : [];

@@ -1,6 +1,5 @@
 /** All nodes' logs as one, in the order of time. */
 
-import { groupBy } from '../../kernel/group';
 import { between, byTime } from '../evidence/source';
 import type { Input } from '../files/inputs';
 import { LOG_LINES_MAX } from '../limits';
@@ -141,7 +140,7 @@ function distinctLines(logs: readonly Log[]): LogLine[] {
     const take = (line: LogLine, second: number) => {
       if (seconds.size > INDEXED_SECONDS_MAX) seconds.clear();
       const unmatched = () => between(kept, second * 1000, second * 1000 + 999).filter((each) => !matched.has(each));
-      const messages = seconds.get(second) ?? groupBy(unmatched().reverse(), messageOf);
+      const messages = seconds.get(second) ?? Map.groupBy(unmatched().reverse(), messageOf);
       seconds.set(second, messages);
       return messages.size > 0 ? messages.get(messageOf(line))?.pop() : undefined;
     };

@@ -1,6 +1,5 @@
 /** Makes a CIB of definitions. What is incomplete, or refers to something that the text lacks, is left out. */
 
-import { groupBy } from '../../kernel/group';
 import type { Element } from '../../world/xml';
 import { formatXmlLine } from '../../xml/format';
 import { element } from '../../xml/new';
@@ -93,7 +92,7 @@ function nodesOf(definitions: readonly Definition[]): Definition[] {
     ),
   );
   const mentions = definitions.filter(({ section }) => section === 'nodes');
-  return [...groupBy(mentions, (each) => each.element.attributes.uname ?? '')].map(([uname, own]) => {
+  return [...Map.groupBy(mentions, (each) => each.element.attributes.uname ?? '')].map(([uname, own]) => {
     const known = { id: uname, ...(remotes.has(uname) && { type: 'remote' }) };
     const attributes = own.reduce<Record<string, string>>(
       (all, each) => Object.assign(all, each.element.attributes),

@@ -1,6 +1,5 @@
 /** Reads /proc/drbd and the text of `drbdadm status`. */
 
-import { groupBy } from '../../kernel/group';
 import type { Translated } from '../../text/translated';
 import type { Line } from './lines';
 import { say } from './messages';
@@ -67,7 +66,7 @@ export function drbdProblems(states: readonly DrbdState[]): Translated[] {
     ...new Map(states.map((state, at) => [state.host ? `${state.host} ${state.resource}` : at, state])).values(),
   ];
 
-  return [...groupBy(latest, ({ resource }) => resource)].flatMap(([resource, views]) => {
+  return [...Map.groupBy(latest, ({ resource }) => resource)].flatMap(([resource, views]) => {
     const disconnected = views.filter(isDisconnected);
     const primaries = disconnected.flatMap(({ host, role }) => (role === 'Primary' && host) || []);
     const inTurn = views.flatMap((view) => (isOnlyPrimary(view) && view.host) || []);

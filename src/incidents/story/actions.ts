@@ -1,6 +1,5 @@
 /** Sets the operations that ran against the decisions. Only a result makes a decision something that happened. */
 
-import { groupBy } from '../../kernel/group';
 import { type Goal, goalKey, goalsOf, type Plan, sourcesFor } from '../evidence/plans';
 import type { Run } from '../evidence/run';
 import { between, byTime, NEVER } from '../evidence/source';
@@ -31,7 +30,7 @@ export function actionEvents(
   wasActive: (run: Run) => boolean | null,
   hasAllLogs: boolean,
 ): ActionEvent[] {
-  const byGoal = groupBy(runs, goalKey);
+  const byGoal = Map.groupBy(runs, goalKey);
   const intents = intentsOf(plans, (intent, next) => settle(intent, byGoal, next));
   const used = new Set(intents.flatMap(({ result, others }) => (result ? [result, ...others] : [])));
   const unplanned = runs.filter((run) => !run.isFailure && !used.has(run) && isNews(run, wasActive(run)));
@@ -130,9 +129,9 @@ const isEndImplied = ({ ended, isRecordedOnly }: Run) => !isRecordedOnly && ende
 function plannedEvents(intents: readonly Intent[]): ActionEvent[] {
   const outcomeOf = ({ result, dropped, decision }: Intent): ActionEvent['outcome'] =>
     result ? 'done' : dropped && !decision.isBlocked ? 'abandoned' : 'planned';
-  return [...groupBy(intents, ({ plan }) => plan)].flatMap(([plan, ofPlan]) =>
-    [...groupBy(ofPlan, ({ decision }) => decision)].flatMap(([decision, own]) =>
-      [...groupBy(own, outcomeOf)].map(([outcome, alike]): ActionEvent => {
+  return [...Map.groupBy(intents, ({ plan }) => plan)].flatMap(([plan, ofPlan]) =>
+    [...Map.groupBy(ofPlan, ({ decision }) => decision)].flatMap(([decision, own]) =>
+      [...Map.groupBy(own, outcomeOf)].map(([outcome, alike]): ActionEvent => {
         const resources = alike.map(({ resource }) => resource);
         const results = alike.flatMap(({ result }) => result ?? []);
         const last = results.toSorted(byTime).at(-1);

@@ -1,6 +1,5 @@
 /** Trouble below Pacemaker's resources: the token, the links, the quorum device, and daemons that die. */
 
-import { groupBy } from '../../kernel/group';
 import { between, indexAt, NEVER } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { CorosyncEvent, DaemonEvent } from './events';
@@ -55,7 +54,7 @@ export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
       tell(fact, fact.isLost ? 'token-lost' : 'token-late', fact.ms);
   }
   const linkKey = ({ witness, id, link }: Fact<'link'>) => `${witness} ${id} ${link}`;
-  const recoveries = groupBy(
+  const recoveries = Map.groupBy(
     facts.of('link').filter(({ isUp }) => isUp),
     linkKey,
   );

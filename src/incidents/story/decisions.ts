@@ -2,7 +2,6 @@
 
 import { whyMessages } from '../../analysis/why/messages';
 import { exclusionText, reasonClause } from '../../analysis/why/sentence';
-import { groupBy } from '../../kernel/group';
 import { explainResult, type ResourceExplanation } from '../../pacemaker/explain/index';
 import { ruledOutOf } from '../../pacemaker/explain/scores';
 import { type Change, changesOf } from '../../pacemaker/scheduler/graph/changes';
@@ -18,7 +17,7 @@ export function decisionsOf(result: SchedulerResult): Decision[] {
     return [resource.top.id, verb, from?.name, to?.name, action.blocked.holds, follows].join(' ');
   };
   const explained = new Map<string, ResourceExplanation | null>();
-  return [...groupBy(changesOf(result.plan), fateOf).values()].flatMap((changes) => {
+  return [...Map.groupBy(changesOf(result.plan), fateOf).values()].flatMap((changes) => {
     const [first] = changes;
     if (!first) return [];
     const { id, top } = first.resource;

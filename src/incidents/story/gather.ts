@@ -1,6 +1,5 @@
 /** Joins what the inputs and the logs tell into one list of events. Where both tell of one, the log has the better time. */
 
-import { groupBy } from '../../kernel/group';
 import { addAgentReasons } from '../evidence/agent-reasons';
 import { failuresMet, loggedRuns } from '../evidence/logged-runs';
 import type { Plan } from '../evidence/plans';
@@ -99,7 +98,7 @@ function join(
   derived: readonly StoryEvent[],
   logged: readonly StoryEvent[],
 ): { joined: StoryEvent[]; unlogged: StoryEvent[] } {
-  const bySubject = groupBy(logged, subjectOf);
+  const bySubject = Map.groupBy(logged, subjectOf);
   const replaced = new Set<StoryEvent>();
   const unlogged: StoryEvent[] = [];
   const kept = derived.filter((event) => {

@@ -1,6 +1,5 @@
 /** What the logs tell of nodes that leave and join, and of quorum. */
 
-import { groupBy } from '../../kernel/group';
 import { between, byTime, lastBefore, NEVER } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { FencingEvent, NodeEvent, QuorumEvent } from './events';
@@ -45,7 +44,7 @@ export function loggedMembership(
 ): LoggedMembership {
   const departures = departuresOf(facts);
   const losses = departures.filter(({ isLoss }) => isLoss);
-  const byNode = groupBy(losses, ({ node }) => node);
+  const byNode = Map.groupBy(losses, ({ node }) => node);
   const lacksQuorum = (node: string, time: number) =>
     lastBefore(facts.of('quorum'), time + SAME_MEMBERSHIP_WINDOW_MS + 1, ({ witness }) => witness === node)
       ?.isQuorate === false;
@@ -147,7 +146,7 @@ export function loggedMembership(
 }
 
 function departuresOf(facts: LogFacts): Departure[] {
-  const ofWitness = groupBy(facts.of('peer', 'ring', 'failed', 'start', 'members'), ({ witness }) => witness);
+  const ofWitness = Map.groupBy(facts.of('peer', 'ring', 'failed', 'start', 'members'), ({ witness }) => witness);
   return [...ofWitness]
     .flatMap(([witness, own]) => {
       const gone = new Map<string, { -readonly [Key in keyof Departure]: Departure[Key] }>();

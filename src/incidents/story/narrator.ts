@@ -1,6 +1,5 @@
 /** Finds what changed from one input to the next, and keeps what each shows of the resources. */
 
-import { groupBy } from '../../kernel/group';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
 import { Sightings } from '../evidence/sightings';
@@ -108,7 +107,7 @@ function clearedFailures(before: State, now: State, step: number): ResourceEvent
     ({ resource, node }) =>
       !failing.has(`${resource} ${node}`) && before.attributes.has(node) && now.attributes.has(node),
   );
-  return [...groupBy(cleared, ({ resource }) => resource)].map(([resource, own]) => ({
+  return [...Map.groupBy(cleared, ({ resource }) => resource)].map(([resource, own]) => ({
     kind: 'resource',
     time: now.membership.time,
     resource,

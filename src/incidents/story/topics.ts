@@ -1,6 +1,5 @@
 /** The events by topic, cut to those near the turning point. */
 
-import { groupBy } from '../../kernel/group';
 import { inBoth, type Translated } from '../../text/translated';
 import type { Citation } from '../account/citations';
 import type { StoryEvent } from './events';
@@ -39,7 +38,7 @@ function topicOf(event: ToldEvent): Topic['topic'] {
 }
 
 function linesOf(events: readonly ToldEvent[]): TopicLine[] {
-  return [...groupBy(events, ({ text }) => text.en).values()].flatMap((same) =>
+  return [...Map.groupBy(events, ({ text }) => text.en).values()].flatMap((same) =>
     same[0] ? [{ event: same[0], count: same.length }] : [],
   );
 }
@@ -48,7 +47,7 @@ export function topicsOf(events: readonly ToldEvent[], turningPoint: ToldEvent |
   const centre = turningPoint?.time ?? events.at(-1)?.time ?? 0;
   const isSetUp = (event: ToldEvent) =>
     turningPoint && event.time < centre && event.kind === 'action' && event.verb === 'Start';
-  const byTopic = groupBy(events, topicOf);
+  const byTopic = Map.groupBy(events, topicOf);
   return (Object.keys(storyMessages.en.topic) as Topic['topic'][]).flatMap((topic) => {
     const all = linesOf(byTopic.get(topic) ?? []);
     // What came after the trouble, such as its cure, tells more than what came as long before it.

@@ -1,6 +1,5 @@
 /** Constraints as they were written, under keys that don't depend on their ids. */
 import { shortName } from '../../analysis/facts/clusters';
-import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { childNamed } from '../../xml/walk';
@@ -44,6 +43,6 @@ function entryFor(constraint: Element): { key: string; options: string } {
 export function* constraintEntries(configuration: Element): Entries {
   const entries = childNamed(configuration, 'constraints')?.children.map(entryFor) ?? [];
 
-  for (const [key, alike] of groupBy(entries, (entry) => entry.key))
+  for (const [key, alike] of Map.groupBy(entries, (entry) => entry.key))
     yield [key, alike.flatMap(({ options }) => options || []).join('; ') || true];
 }

@@ -1,5 +1,4 @@
 /** Chooses the effects that an administrator would mention. */
-import { groupBy } from '../../kernel/group';
 import { isUnder } from '../../storage/mounts';
 import { type Effect, nameIn, topicOf } from './fact';
 import { pathIn } from './files';
@@ -98,7 +97,7 @@ function isImplied(effect: Effect, context: Context): boolean {
 
 function contextOf(effects: readonly Effect[]): Context {
   const byKey = new Map(effects.map((effect) => [effect.key, effect]));
-  const byTopic = groupBy(effects, ({ key }) => topicOf(key));
+  const byTopic = Map.groupBy(effects, ({ key }) => topicOf(key));
 
   return { get: (key) => byKey.get(key), about: (topic) => byTopic.get(topic) ?? [] };
 }
@@ -125,7 +124,7 @@ export function principal(effects: readonly Effect[]): Effect[] {
     (hasFencingChanged && key === 'op stop on-fail') ||
     (/^(meta|op) /.test(key) && defaults.has(key.replace(/^meta |(?<=^op ).* /, '')));
 
-  const told = [...groupBy(effects, ({ subject }) => subject).values()].flatMap((alike) => {
+  const told = [...Map.groupBy(effects, ({ subject }) => subject).values()].flatMap((alike) => {
     const context = contextOf(alike);
     return alike.filter((effect) => !isInherited(effect) && !isImplied(effect, context));
   });

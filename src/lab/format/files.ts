@@ -40,20 +40,9 @@ export const isSource = (path: string): boolean =>
 /** Whether a file was left by a file manager, an editor or git. */
 export const isLitter = (path: string): boolean => /(^|\/)(\.[^./]|__MACOSX|Thumbs\.db$|desktop\.ini$)|~$/.test(path);
 
-export function toBase64(bytes: Uint8Array): string {
-  const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += 8192) parts.push(String.fromCharCode(...bytes.subarray(at, at + 8192)));
-  return btoa(parts.join(''));
-}
-
-export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
-  const raw = atob(text);
-  return new Uint8Array(raw.length).map((_, at) => raw.charCodeAt(at));
-}
-
 /** Encodes a file for saving. */
 export function bytesOf(content: string): Uint8Array<ArrayBuffer> {
-  return isBinary(content) ? fromBase64(content.replace(DATA, '')) : new TextEncoder().encode(content);
+  return isBinary(content) ? Uint8Array.fromBase64(content.replace(DATA, '')) : new TextEncoder().encode(content);
 }
 
 /** Decodes a file in any supported encoding. Throws LabError. */
@@ -69,7 +58,7 @@ export function contentOf(path: string, bytes: Uint8Array): string {
     if (!(error instanceof EncodingError)) throw error;
   }
   if (isSource(path)) throw new LabError([problemIn(path, FILES.encoding())]);
-  return `data:${type ?? 'application/octet-stream'};base64,${toBase64(bytes)}`;
+  return `data:${type ?? 'application/octet-stream'};base64,${bytes.toBase64()}`;
 }
 
 /** Returns a counter to call before reading each file. It throws LabError when a limit is exceeded. */

@@ -2,7 +2,7 @@ import { Gunzip, gzipSync, strFromU8, strToU8, zipSync } from 'fflate';
 import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import type { Mistake } from '../../text/mistake';
-import { bytesOf, type FileEntry, filesOf, fromBase64, isLitter, type LabFiles, tally, toBase64 } from './files';
+import { bytesOf, type FileEntry, filesOf, isLitter, type LabFiles, tally } from './files';
 import { LIMITS } from './limits';
 import { FILES } from './mistakes';
 import { LabError, problemIn } from './problem';
@@ -37,8 +37,8 @@ export function entriesOfZip(bytes: Uint8Array, name: string): FileEntry[] {
 
 /** The URL fragment for a lab. All files share one gzip stream, because they have many words in common. */
 export function packLink(files: LabFiles, key = LINK): string {
-  const packed = toBase64(gzipSync(strToU8(JSON.stringify(files)), { level: 9, mtime: 0 }));
-  return `${key}=${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}&release=${RELEASE}`;
+  const packed = gzipSync(strToU8(JSON.stringify(files)), { level: 9, mtime: 0 });
+  return `${key}=${packed.toBase64({ alphabet: 'base64url', omitPadding: true })}&release=${RELEASE}`;
 }
 
 /** Accepts a fragment or a whole URL. Throws LabError. */
@@ -51,9 +51,7 @@ export function entriesOfLink(address: string, key: string): FileEntry[] {
   const text = new URLSearchParams(address.slice(address.indexOf('#') + 1)).get(key)?.replace(/[^\w-]/g, '') ?? '';
   const files: unknown = unpacking(name, FILES.cutLink(), () =>
     JSON.parse(
-      strFromU8(
-        gunzip(fromBase64(text.replaceAll('-', '+').replaceAll('_', '/')), name, LIMITS.bytes, FILES.cutLink()),
-      ),
+      strFromU8(gunzip(Uint8Array.fromBase64(text, { alphabet: 'base64url' }), name, LIMITS.bytes, FILES.cutLink())),
     ),
   );
   const entries = Object.entries(typeof files === 'object' && files !== null ? files : {});
@@ -104,7 +102,7 @@ function unpacking<R>(name: string, damaged: Mistake, unpack: () => R): R {
   try {
     return unpack();
   } catch (error) {
-    // fflate's errors have no class, but a code, as atob's have.
+    // fflate's errors have no class, but a code.
     const isDamage =
       error instanceof SyntaxError || error instanceof RangeError || (error instanceof Error && 'code' in error);
     if (!isDamage) throw error;

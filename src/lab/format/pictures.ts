@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import { bytesOf, isBinary, type LabFiles, toBase64 } from './files';
+import { bytesOf, isBinary, type LabFiles } from './files';
 import { LIMITS } from './limits';
 
 /** Matches `![words](path`, or code, in which pictures are ignored. */
@@ -25,6 +25,6 @@ export function withPictures(markdown: string, files: LabFiles): string {
     const content = pictures.includes(pathOf(written)) ? entryOf(files, pathOf(written)) : undefined;
     room -= content?.length ?? 0;
     if (content === undefined || room < 0) return whole;
-    return opening + (isBinary(content) ? content : `data:image/svg+xml;base64,${toBase64(bytesOf(content))}`);
+    return opening + (isBinary(content) ? content : `data:image/svg+xml;base64,${bytesOf(content).toBase64()}`);
   });
 }

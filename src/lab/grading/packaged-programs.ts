@@ -1,5 +1,4 @@
 /** Students are root, so a check could be met by replacing `curl` or `grep` with a script that always succeeds. */
-import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import { baseName, FileError, peekInode, removeFile, writeFile } from '../../machine/files';
 import { knownPackage } from '../../machine/packages/install';
@@ -29,7 +28,7 @@ function programsNamed(machine: Machine, name: string): string[] {
     const files = Object.keys(machine.packages)
       .flatMap((each) => knownPackage(machine, each)?.files ?? [])
       .filter(({ path }) => COMMAND_PATH.test(path));
-    commands = groupBy(files, ({ path }) => baseName(path));
+    commands = Map.groupBy(files, ({ path }) => baseName(path));
     commandsByPackages.set(machine.packages, commands);
   }
 

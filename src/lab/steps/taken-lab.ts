@@ -1,7 +1,6 @@
 /** What an exercise takes from the lab that it names. */
 import { parse, stringify } from 'yaml';
 import { entryOf } from '../../kernel/records';
-import { escapeRegExp } from '../../shell/bash/pattern';
 import type { Mistake } from '../../text/mistake';
 import { BoundedRegExp } from '../../text/regex/bounded-regexp';
 import { LANGUAGES } from '../../text/translated';
@@ -35,7 +34,7 @@ function withReplacements(files: LabFiles, replace: Readonly<Record<string, stri
   if (texts.length === 0) return files;
 
   // In one pass, so that two names can be swapped.
-  const pattern = new BoundedRegExp(texts.map((text) => escapeRegExp(text)).join('|'), 'g');
+  const pattern = new BoundedRegExp(texts.map((text) => RegExp.escape(text)).join('|'), 'g');
   const replaced = (content: string) => content.replace(pattern, (text) => entryOf(replace, text) as string);
   return Object.fromEntries(
     Object.entries(files).map(([path, content]) => [path, isBinary(content) ? content : replaced(content)]),

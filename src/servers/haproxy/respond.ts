@@ -65,10 +65,7 @@ function holds({ acls }: ProxySection, condition: string, request: HttpRequest):
 }
 
 function statistics({ proxies }: HaproxyConfig, { statsLogin }: ProxySection, { headers }: HttpRequest): HttpResponse {
-  if (
-    statsLogin !== null &&
-    headers.Authorization !== `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(statsLogin)))}`
-  )
+  if (statsLogin !== null && headers.Authorization !== `Basic ${new TextEncoder().encode(statsLogin).toBase64()}`)
     return page(401, 'Unauthorized', 'You need a valid user and password to access this content.', {
       'www-authenticate': 'Basic realm="HAProxy Statistics"',
     });

@@ -1,5 +1,4 @@
 /** Chooses among virtual hosts: by address and port first, and only then by name. */
-import { groupBy } from '../../kernel/group';
 import type { HttpRequest } from '../../network/http';
 import { fnmatch } from '../../shell/fnmatch';
 import type { Host, HttpdConfig } from './config';
@@ -23,7 +22,7 @@ function socketsOf({ address }: Host, resolve: Resolver): string[] {
 
 function hostsBySocket({ virtual }: HttpdConfig, resolve: Resolver): Map<string, Host[]> {
   const pairs = virtual.flatMap((host) => socketsOf(host, resolve).map((socket) => ({ socket, host })));
-  const groups = [...groupBy(pairs, ({ socket }) => socket)];
+  const groups = [...Map.groupBy(pairs, ({ socket }) => socket)];
   return new Map(groups.map(([socket, own]) => [socket, own.map(({ host }) => host)]));
 }
 

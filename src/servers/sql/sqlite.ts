@@ -92,17 +92,9 @@ function grow(bytes: number): number {
   return 1;
 }
 
-/** `Uint8Array.from` would first make an array of nearly a million strings. */
-function bytesOfDataUrl(url: string) {
-  const text = atob(url.slice(url.indexOf(',') + 1));
-  const bytes = new Uint8Array(text.length);
-  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
-  return bytes;
-}
-
 async function load(): Promise<void> {
   const { default: url } = await import('@sqlite.org/sqlite-wasm/sqlite3.wasm?url&inline');
-  const module = await WebAssembly.compile(bytesOfDataUrl(url));
+  const module = await WebAssembly.compile(Uint8Array.fromBase64(url.slice(url.indexOf(',') + 1)));
   memory = new WebAssembly.Memory({ initial: 128, maximum: MOST_PAGES });
   const refused = (answer: number) =>
     Object.fromEntries(WebAssembly.Module.imports(module).map(({ name }) => [name, () => answer]));

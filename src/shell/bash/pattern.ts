@@ -55,6 +55,7 @@ export function unescapePattern(pattern: string): string {
   return pattern.replace(/\\([\s\S])/g, '$1');
 }
 
+/** For translating patterns. `RegExp.escape` writes a letter as `\x61`, which BoundedRegExp's estimate of cost doesn't take for one. */
 export function escapeRegExp(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }

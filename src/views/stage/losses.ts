@@ -1,6 +1,5 @@
 /** What a reboot took away, found by comparing the world with its rebooted copy. */
 
-import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import { enablementOf } from '../../machine/enablement';
 import { baseName } from '../../machine/files';
@@ -105,7 +104,7 @@ export function lossesOf(before: World, after: World): Loss[] {
         ),
       }))
       .filter(({ names }) => names.length > 0);
-    return [...groupBy(lost, ({ names }) => names.join('\n')).values()].map(
+    return [...Map.groupBy(lost, ({ names }) => names.join('\n')).values()].map(
       (same): Loss => ({ kind, names: same[0].names, machines: same.map(({ machine }) => machine) }),
     );
   });

@@ -9,7 +9,6 @@ import { ClassError } from '../../../src/classroom/live/protocol';
 import { type Submission, submissionsInFile } from '../../../src/classroom/roster/submissions';
 import type { Grader } from '../../../src/cli/grade/graders';
 import type { Author } from '../../../src/engine/class/work-results';
-import { groupBy } from '../../../src/kernel/group';
 import type { Score } from '../../../src/lab/grading/score';
 import { Browser } from './browser';
 import { type Computer, LABS, VERSIONS, type Version, type Work } from './computer';
@@ -297,7 +296,7 @@ export class RandomClass {
 
   /** It depends on the work alone, so equal work earns equal points. */
   #deserved(work: readonly Work[]): RowGrades {
-    const byLab = [...groupBy(work, ({ lab }) => lab)];
+    const byLab = [...Map.groupBy(work, ({ lab }) => lab)];
     return Object.fromEntries(byLab.map(([lab, own]) => [lab, this.#rules.get(lab)?.grade(own)]));
   }
 }

@@ -1,7 +1,6 @@
 /** Rules about resources that need each other, as far as their parameters tell. */
 
 import { type Need, needsOf } from '../../../agents/facts/needs';
-import { groupBy } from '../../../kernel/group';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../../pacemaker/scheduler/model/score';
@@ -62,7 +61,7 @@ function unprotected(
         : [],
     ),
   );
-  const pairs = [...groupBy(needs, ({ user, provider }) => `${user.top.baseId}:${provider.top.baseId}`)];
+  const pairs = [...Map.groupBy(needs, ({ user, provider }) => `${user.top.baseId}:${provider.top.baseId}`)];
   return pairs.map(([subject, group]) => {
     const [{ user, provider, providers }] = group;
     const resources = idsOf(group.flatMap((need) => [need.user, need.provider]));
@@ -158,7 +157,7 @@ export const DEPENDENCY_RULES = {
         const needed = [...predecessorsOf(configuration, user), ...companionsOf(configuration, user)];
         return disabled.filter(({ baseId }) => needed.includes(baseId)).map((cause) => ({ user, cause }));
       });
-      return [...groupBy(held, ({ cause }) => originOf(cause, 'target-role'))].map(([subject, group]) => {
+      return [...Map.groupBy(held, ({ cause }) => originOf(cause, 'target-role'))].map(([subject, group]) => {
         const users = idsOf(group.map(({ user }) => user));
         return {
           subject,

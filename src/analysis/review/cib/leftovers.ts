@@ -1,6 +1,5 @@
 /** Rules about what maintenance work and earlier failures have left behind. */
 
-import { groupBy } from '../../../kernel/group';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import { banned, inMaintenance, inStandby, isInStandby, unmanaged, wrongProperty } from '../../causes/catalog';
@@ -23,7 +22,7 @@ const temporary = (ids: RegExp, describe: typeof banned) => (configuration: Conf
     ({ source, scores, resource }) =>
       ids.test(source) && scores.size > 0 && !primitivesOf(resource).every(({ isFenceDevice }) => isFenceDevice),
   );
-  return [...groupBy(active, ({ source }) => source)].flatMap(([subject, locations]) => {
+  return [...Map.groupBy(active, ({ source }) => source)].flatMap(([subject, locations]) => {
     const [{ resource, scores, role }] = locations;
     const nodes = [...scores.keys()].filter((node) => ids !== TEMPORARY_BAN || bansOn(locations, node).length > 0);
     const resources = idsOf([resource, ...primitivesOf(resource)]);

@@ -1,6 +1,5 @@
 /** Rules about firewalls and addresses. */
 
-import { groupBy } from '../../../kernel/group';
 import { inPrefix, networkOf, parseCidr } from '../../../network/addresses';
 import { resolveHost } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
@@ -61,7 +60,7 @@ export const NETWORK_RULES = {
     },
     fix: ({ subject, machines }) => onEach(machines, openPort(subject)),
     check(site) {
-      const open = [...groupBy(flowsOf(site).filter(isOpen), ({ to }) => to.name)];
+      const open = [...Map.groupBy(flowsOf(site).filter(isOpen), ({ to }) => to.name)];
       const lost = open.flatMap(([, flows]) => {
         const to = withPermanentFirewall(flows[0].to);
         return flows.filter((flow) => !isOpen({ ...flow, to }));
@@ -100,7 +99,7 @@ export const NETWORK_RULES = {
       en: 'With `nmcli connection modify`, put the address into a profile that has `connection.autoconnect yes`. On Debian, put it into `/etc/network/interfaces`.',
     },
     check(site) {
-      const needed = [...groupBy(neededAddresses(site), ({ machine, address }) => `${machine.name} ${address}`)];
+      const needed = [...Map.groupBy(neededAddresses(site), ({ machine, address }) => `${machine.name} ${address}`)];
       const lost = needed.flatMap(([, [{ machine, address }]]) =>
         machine.network.nics.flatMap((nic) => {
           const own = nic.addresses.find((each) => each.address === address);
@@ -145,7 +144,7 @@ export const NETWORK_RULES = {
     check(site) {
       const { configuration, members } = site;
       const exports = ofType(configuration, 'exportfs');
-      const directories = [...groupBy(exports, (each) => parameterOf(configuration, each, 'directory') ?? '')];
+      const directories = [...Map.groupBy(exports, (each) => parameterOf(configuration, each, 'directory') ?? '')];
       return directories.flatMap(([directory, group]) => {
         const specs = group.map((each) => parameterOf(configuration, each, 'clientspec') ?? '');
         const virtualIps = virtualIpsOf(site, group[0]);

@@ -1,7 +1,6 @@
 /** Rules about corosync's files and its votes. */
 
 import { loadConfig } from '../../../corosync/problems';
-import { groupBy } from '../../../kernel/group';
 import { readFileIfThere } from '../../../machine/files';
 import type { CorosyncSettings } from '../../../world/corosync';
 import type { Machine } from '../../../world/machine';
@@ -36,7 +35,7 @@ const neededOf = (settings: CorosyncSettings) =>
 /** The machines outside the largest group that has the same value. Between equals, a running member's value counts. */
 function outliers(values: readonly { machine: Machine; value: string | null }[]): Machine[] {
   const online = (group: typeof values) => group.filter(({ machine }) => machine.corosync?.quorum.quorate).length;
-  const groups = [...groupBy(values, ({ value }) => String(value))].map(([, group]) => group);
+  const groups = [...Map.groupBy(values, ({ value }) => String(value))].map(([, group]) => group);
   const [, ...rest] = groups.sort((a, b) => b.length - a.length || online(b) - online(a));
   return rest.flat().map(({ machine }) => machine);
 }

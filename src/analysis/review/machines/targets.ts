@@ -1,6 +1,5 @@
 /** Rules about iSCSI targets. */
 
-import { groupBy } from '../../../kernel/group';
 import { isOn } from '../../../servers/lio/settings';
 import { lioOf } from '../../../servers/lio/state';
 import { mountOf, mountTable } from '../../../storage/mounts';
@@ -14,7 +13,7 @@ import type { Login, San } from './san';
 
 /** A check with one observation for each target that has a fault. */
 const eachTarget = (text: (login: Login, all: Login[]) => Observation | false) => (san: San) =>
-  [...groupBy(san.logins, ({ target }) => target)].flatMap(([target, all]) => {
+  [...Map.groupBy(san.logins, ({ target }) => target)].flatMap(([target, all]) => {
     const seen = text(all[0], all);
     return seen ? { subject: target, machines: [all[0].server.name], ...seen } : [];
   });

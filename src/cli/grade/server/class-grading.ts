@@ -8,7 +8,6 @@ import { sittingsWithoutResult, summariesIn } from '../../../classroom/grades/si
 import { DEFAULT_LIMIT_SECONDS, isDue, limitFor, withOutcome } from '../../../classroom/roster/pending';
 import type { Submission } from '../../../classroom/roster/submissions';
 import { isPracticeLab } from '../../../drills/practice-lab';
-import { groupBy } from '../../../kernel/group';
 import type { Catalogue } from '../../../lab/catalogue';
 import type { Grader, Outcome } from '../graders';
 import type { LabGrading } from '../lab-grading';
@@ -229,7 +228,7 @@ export class ClassGrading {
  * interrupted would wait for them.
  */
 function inTurns(jobs: readonly Replay[]): Replay[] {
-  return [...groupBy(jobs, ({ owner }) => owner).values()]
+  return [...Map.groupBy(jobs, ({ owner }) => owner).values()]
     .flatMap((own) => [...own.reverse().entries()])
     .sort(([turnOfA, a], [turnOfB, b]) => a.seconds - b.seconds || turnOfA - turnOfB)
     .map(([, job]) => job);

@@ -1,9 +1,9 @@
+import { distance } from 'fastest-levenshtein';
 import { nearName } from '../../../analysis/diagnosis/near-names';
 import { listedNodes, shortName } from '../../../analysis/facts/clusters';
 import { entryOf } from '../../../kernel/records';
 import { peekInode, readFileIfThere } from '../../../machine/files';
 import { ownersOf } from '../../../machine/packages/unsimulated/owners';
-import { distance } from '../../../text/nearest';
 import type { Machine } from '../../../world/machine';
 import type { Attempt, Recognisers } from './attempt';
 

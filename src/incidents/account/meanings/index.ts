@@ -1,6 +1,5 @@
 /** What well-known messages mean, and what to check. No sentence quotes its line, so all may be passed on. */
 
-import { groupBy } from '../../../kernel/group';
 import { COMMAND } from '../../logs/fatal';
 import type { LogLine } from '../../logs/parse';
 import { type Statement, statement } from '../statement';
@@ -30,6 +29,6 @@ function meaningOf(line: LogLine, lines: readonly LogLine[]): Meaning | undefine
 }
 
 export const meaningsOf = (lines: readonly LogLine[]): Statement[] =>
-  [...groupBy(lines, (line) => meaningOf(line, lines))]
+  [...Map.groupBy(lines, (line) => meaningOf(line, lines))]
     .flatMap(([meaning, same]) => (meaning ? statement(({ language }) => meaning[language], same) : []))
     .slice(0, TOLD_MAX);

@@ -1,6 +1,5 @@
 /** Pasted statuses as evidence: the state that the newest shows, and the failures and fencing of all. */
 
-import { groupBy } from '../../../kernel/group';
 import type { Translated } from '../../../text/translated';
 import { isDown, type ResourceState } from '../../account/cluster-state';
 import type { MonitorStatus } from '../../files/crm-mon';
@@ -89,7 +88,7 @@ export function monitorStatusOf(
       ...new Map(newest.nodes.map(({ name, condition, isRemote }) => [name, { name, condition, isRemote }])).values(),
     ],
     resources,
-    unlisted: [...groupBy(recorded, ({ resource }) => resource)]
+    unlisted: [...Map.groupBy(recorded, ({ resource }) => resource)]
       .map(([id, own]) => ({
         id,
         failedOn: [...new Set(own.map(({ node }) => node))],

@@ -1,6 +1,5 @@
 /** What the lines of a status say about each resource. */
 
-import { groupBy } from '../../../kernel/group';
 import type { ClusterState, ResourceState } from '../../account/cluster-state';
 import type { Source } from '../../evidence/source';
 import { say } from '../messages';
@@ -32,12 +31,12 @@ export function resourcesOf(
   failures: readonly { resource: string; node: string; sources?: readonly Source[] }[],
 ): ResourceState[] {
   const lost = lostNodes(status);
-  const failuresOf = groupBy(failures, ({ resource }) => resource);
+  const failuresOf = Map.groupBy(failures, ({ resource }) => resource);
   const active = status.instances.filter((each) => !isStopped(each) && !hasFailed(each));
   const topsOf = (instances: readonly ListedInstance[]) => new Set(instances.map(({ top }) => top));
   const [activeTops, listedTops] = [topsOf(active), topsOf(active.filter(({ isList }) => isList))];
   const promotedTops = topsOf(active.filter(isPromoted));
-  return [...groupBy(status.instances, ({ id }) => id)].map(([id, own]) => {
+  return [...Map.groupBy(status.instances, ({ id }) => id)].map(([id, own]) => {
     const has = (flag: string) => own.some(({ flags }) => flags.includes(flag));
     // A cloned group is listed by its own name where it is whole, and by its members elsewhere.
     const isIdle = own.every((each) => isStopped(each) && !(each.isList ? activeTops : listedTops).has(each.top));
@@ -72,7 +71,7 @@ export function resourcesOf(
 /** The detailed layout, and the lists of old releases, don't say where an instance of a clone is stopped. */
 function withStoppedPlaces({ instances, nodes }: StatusText): ListedInstance[] {
   const members = nodes.flatMap(({ name, isRemote }) => (isRemote ? [] : name));
-  const byTop = groupBy(instances, ({ top }) => top);
+  const byTop = Map.groupBy(instances, ({ top }) => top);
 
   return instances.map((each) => {
     const isPlaceless = isStopped(each) && each.isCloned && each.nodes.every((node) => /:\d+$/.test(node));
@@ -100,16 +99,16 @@ export function explanationsOf(status: StatusText, resources: readonly ResourceS
     const found = instances
       .map((each) => ({ ...each, where: each.nodes.filter((node) => applies(each, node)).join(', ') }))
       .filter(({ where }) => where);
-    return [...groupBy(found, ({ where, role }) => (topic === 'pending' ? `${where} ${role}` : where)).values()].map(
-      (same) => {
-        const { where, role } = same[0] as (typeof found)[number];
-        // A clone may be meant to run on only some nodes.
-        return {
-          text: say((t) => t[topic]([...new Set(same.map(({ id }) => id))].join(', '), where, role)),
-          isDisabled: topic === 'absent',
-        };
-      },
-    );
+    return [
+      ...Map.groupBy(found, ({ where, role }) => (topic === 'pending' ? `${where} ${role}` : where)).values(),
+    ].map((same) => {
+      const { where, role } = same[0] as (typeof found)[number];
+      // A clone may be meant to run on only some nodes.
+      return {
+        text: say((t) => t[topic]([...new Set(same.map(({ id }) => id))].join(', '), where, role)),
+        isDisabled: topic === 'absent',
+      };
+    });
   };
   const disabled = resources.flatMap(({ id, condition }) => (condition === 'explained' ? id : [])).join(', ');
   return [

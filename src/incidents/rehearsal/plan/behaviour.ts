@@ -2,7 +2,6 @@
 
 import { connectivityAttribute, USUAL_SCORES } from '../../../agents/stand-ins/attributes';
 import { isSelfContained } from '../../../agents/stand-ins/choice';
-import { groupBy } from '../../../kernel/group';
 import { setEntry } from '../../../kernel/records';
 import { nodeStateOf } from '../../../pacemaker/cib/status';
 import { agentName } from '../../../pacemaker/display/agent-name';
@@ -25,7 +24,7 @@ const primitivesIn = ({ all }: Cluster) => all.filter((each): each is Primitive 
 export function playedAgents(cluster: Cluster): [agent: string, primitives: [Primitive, ...Primitive[]]][] {
   const database = replicatedDatabase(cluster)?.baseId;
   const others = primitivesIn(cluster).filter(({ baseId }) => baseId !== database);
-  return [...groupBy(others, ({ agent }) => agentName(agent))].filter(
+  return [...Map.groupBy(others, ({ agent }) => agentName(agent))].filter(
     ([, primitives]) => !isSelfContained(primitives[0].agent) || primitives.some(isPromotable),
   );
 }
@@ -41,7 +40,7 @@ export const measuredAttribute = (cluster: Cluster, primitive: Primitive): strin
 export function behavioursOf(cluster: Cluster): Record<string, RecordedBehaviour> {
   const played = playedAgents(cluster).flatMap(([, primitives]) => primitives);
   return Object.fromEntries(
-    [...groupBy(played, ({ baseId }) => baseId)].map(([id, instances]) => {
+    [...Map.groupBy(played, ({ baseId }) => baseId)].map(([id, instances]) => {
       const [first] = instances;
       const measured = measuredAttribute(cluster, first);
       const readings = cluster.nodes.flatMap(({ name, attributes }) => {

@@ -1,6 +1,5 @@
 /** Before Pacemaker 1.1.8, the instances of an anonymous clone were recorded under their numbers. Now they have none. */
 
-import { groupBy } from '../../../kernel/group';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { History } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
@@ -14,7 +13,7 @@ export function withoutInstanceNumbers(cluster: Cluster): Element {
   for (const state of childNamed(cib, 'status')?.children ?? []) {
     const histories = cluster.node(state.attributes.uname ?? '')?.histories ?? [];
     const anonymous = histories.filter(({ resource }) => cloneOf(resource)?.unique === false);
-    for (const [base, own] of groupBy(anonymous, ({ resource }) => resource.baseId)) {
+    for (const [base, own] of Map.groupBy(anonymous, ({ resource }) => resource.baseId)) {
       const active = own.filter(({ role }) => role > Role.Stopped);
       if (active.length > 1 || own.every(({ id }) => id === base)) continue;
       rename(state, base, active[0] ?? own.find(({ failure }) => failure) ?? own[0]);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../kernel/group';
 import type { Translated } from '../../../text/translated';
 import type { Effect } from '../fact';
 import { principal } from '../principal';
@@ -40,7 +39,7 @@ function rawSentence({ part, subject, key, now }: Change): Translated {
 
 /** A few sentences about the changes of one command, the most telling first. */
 export function describeChanges(changes: readonly Change[]): Translated[] {
-  const things = [...groupBy(changes, ({ subject, key }) => `${subject} ${key}`).values()];
+  const things = [...Map.groupBy(changes, ({ subject, key }) => `${subject} ${key}`).values()];
   const isRaw = ([{ part }]: readonly [Change, ...Change[]]) => part === 'disk' || part === 'cib' || part === 'field';
 
   const effects = things.filter((each) => !isRaw(each) && !isLostAspect(each[0])).map(merged);

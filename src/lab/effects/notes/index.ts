@@ -1,5 +1,4 @@
 /** Tells of a line's effects only what the line itself doesn't say. */
-import { groupBy } from '../../../kernel/group';
 import { entryOf } from '../../../kernel/records';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
@@ -56,7 +55,7 @@ const summary = ([first, ...rest]: readonly Effect[], text: Translated): Clause[
 
 /** `world` is the one at the line's end. The most telling note comes first, and backticks mark values. */
 export function notesOn(effects: readonly Effect[], world: World, line = ''): Clause[] {
-  const byKind = groupBy(principal(effects), (effect) => kindOf(effect, world));
+  const byKind = Map.groupBy(principal(effects), (effect) => kindOf(effect, world));
   const ofKinds = (...kinds: Kind[]) => kinds.flatMap((kind) => byKind.get(kind) ?? []);
   const saved = clausesOf(ofKinds('saved'), asCode);
 

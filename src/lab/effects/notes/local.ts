@@ -1,5 +1,4 @@
 /** Finds the changes that the other nodes of a cluster don't have. */
-import { groupBy } from '../../../kernel/group';
 import { entryOf } from '../../../kernel/records';
 import type { World } from '../../../world/world';
 import { clusterNameOf } from '../cibs';
@@ -40,7 +39,7 @@ function hasChange(world: World, peer: string, effect: Effect): boolean {
 }
 
 export function localNotes(effects: readonly Effect[], world: World): Clause[] {
-  const byMachine = groupBy(effects.filter(isNeededOnPeers), ({ subject }) => subject);
+  const byMachine = Map.groupBy(effects.filter(isNeededOnPeers), ({ subject }) => subject);
   const gaps = [...byMachine].flatMap(([machine, own]) => {
     const compared = own.slice(0, COMPARED_MAX);
     const lacking = peersOf(world, machine).filter(
@@ -49,7 +48,7 @@ export function localNotes(effects: readonly Effect[], world: World): Clause[] {
     return lacking.length > 0 ? { ...own[0], lacking } : [];
   });
 
-  return [...groupBy(gaps, ({ lacking }) => lacking.join()).values()].map((alike) => ({
+  return [...Map.groupBy(gaps, ({ lacking }) => lacking.join()).values()].map((alike) => ({
     place: placeOf(alike),
     text: missingOn(alike[0].lacking),
     isWarning: false,

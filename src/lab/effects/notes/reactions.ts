@@ -1,7 +1,6 @@
 /** How the cluster reacted to a line. That mostly happens after the prompt is back, so it is read from the history. */
 import { shortName } from '../../../analysis/facts/clusters';
 import { primitiveId } from '../../../analysis/judge/roles';
-import { groupBy } from '../../../kernel/group';
 import { asTranslated } from '../../../text/translated';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
@@ -38,7 +37,7 @@ export function failureNotes(run: Run, history: readonly HistoryEntry[]): Clause
     return { node, text: failed(primitiveId(resource), operation, reason) };
   });
 
-  return [...groupBy(failures, ({ text }) => text.en).values()].map((alike) => ({
+  return [...Map.groupBy(failures, ({ text }) => text.en).values()].map((alike) => ({
     place: placeOf(alike.map(({ node }) => node)),
     text: alike[0].text,
     isWarning: true,

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../kernel/group';
 import { peekInode } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -47,7 +46,7 @@ export function* flattened(value: unknown, path = ''): Settings {
 
 /** A setting that is given several times has all of its values. */
 function* entriesOf({ name: program }: Program, settings: Settings): Entries {
-  for (const [name, alike] of groupBy([...settings], ([each]) => each))
+  for (const [name, alike] of Map.groupBy([...settings], ([each]) => each))
     yield [`setting ${program} ${name}`, alike.map(([, value]) => value).join(', ') || false];
 }
 

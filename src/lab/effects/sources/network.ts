@@ -1,5 +1,4 @@
 /** A machine's addresses, links, routes, connection profiles and host names. */
-import { groupBy } from '../../../kernel/group';
 import { readFileIfThere } from '../../../machine/files';
 import { parseHosts } from '../../../network/resolve';
 import {
@@ -91,7 +90,7 @@ function* addressReadings(machine: Machine): Iterable<Reading> {
 function* profileEntries(machine: Machine): Entries {
   const profiles = profilesOf(machine).filter(({ path }) => path !== null);
 
-  for (const [id, alike] of groupBy(profiles, (profile) => profile.id)) {
+  for (const [id, alike] of Map.groupBy(profiles, (profile) => profile.id)) {
     const summaries = alike.map((profile) =>
       [
         settingOf(profile, 'connection', 'interface-name') ?? profile.type,
@@ -142,7 +141,7 @@ export const hostsFile: Source = {
     const lines = parseHosts(readFileIfThere(machine, '/etc/hosts') ?? '');
     const pairs = lines.flatMap(({ address, names }) => names.map((name) => ({ name, address })));
 
-    for (const [name, alike] of groupBy(pairs, (pair) => pair.name))
+    for (const [name, alike] of Map.groupBy(pairs, (pair) => pair.name))
       yield stored(`hosts ${name}`, [...new Set(alike.map(({ address }) => address))].join(' '));
   },
 };

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../kernel/group';
 import { asTranslated, inBoth, type Translated } from '../../../text/translated';
 import { type Effect, type Fact, isOfCluster, resourceIn } from '../fact';
 import { isWarning } from '../principal';
@@ -31,7 +30,7 @@ export function clausesOf(effects: readonly Effect[], show = shortened): Clause[
   const likeness = (effect: Effect) =>
     `${effect.cluster} ${textOf(effect, effect.key.startsWith('meta ') ? '' : undefined).en}`;
 
-  return [...groupBy(effects, likeness).values()].map((alike) => {
+  return [...Map.groupBy(effects, likeness).values()].map((alike) => {
     const resources = new Set(alike.flatMap(({ subject }) => resourceIn(subject) ?? []));
     return {
       place: placeOf(alike),

@@ -2,7 +2,6 @@
 import { type Cluster, shortName } from '../../../analysis/facts/clusters';
 import { lineage, modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import { companionsOf, predecessorsOf } from '../../../analysis/facts/relations';
-import { groupBy } from '../../../kernel/group';
 import type { Cluster as Model } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive, Resource } from '../../../pacemaker/scheduler/model/resource';
 import { Role, roleName } from '../../../pacemaker/scheduler/model/role';
@@ -33,7 +32,7 @@ function* operations(model: Model, primitive: Primitive): Entries {
       value: value.replace(/000ms$/, 's'),
     })),
   );
-  for (const [key, alike] of groupBy(values, (each) => each.key))
+  for (const [key, alike] of Map.groupBy(values, (each) => each.key))
     yield [key, alike.map(({ value }) => value).join(' ')];
 }
 
@@ -98,7 +97,7 @@ function* placement(world: World, cib: Element, primitive: Primitive): Entries {
       score,
     })),
   );
-  for (const [place, alike] of groupBy(scores, (each) => each.place)) {
+  for (const [place, alike] of Map.groupBy(scores, (each) => each.place)) {
     const sum = alike.reduce((total, { score }) => addScores(total, score), 0);
     if (sum !== 0) yield [`${sum > 0 ? 'prefers' : sum > -INFINITY ? 'avoids' : 'banned from'} ${place}`, true];
     if (sum !== 0 && Math.abs(sum) < INFINITY) yield [`score ${place}`, String(sum)];

@@ -1,7 +1,6 @@
 /** A machine's volumes, mounts, NFS exports and iSCSI targets. */
 import { lvmFacts } from '../../../analysis/facts/lvm';
 import { pathOf } from '../../../analysis/facts/meaning';
-import { groupBy } from '../../../kernel/group';
 import { entryOf } from '../../../kernel/records';
 import { peekInode, readFileIfThere } from '../../../machine/files';
 import { lioOf } from '../../../servers/lio/state';
@@ -41,7 +40,7 @@ function clientText(entry: Export): string {
 
 function* exportsIn(machine: Machine, paths: readonly string[], when: string): Entries {
   const entries = paths.flatMap((path) => readExports(readFileIfThere(machine, path) ?? '', path).entries);
-  for (const [path, alike] of groupBy(entries, (entry) => entry.path))
+  for (const [path, alike] of Map.groupBy(entries, (entry) => entry.path))
     yield [`export ${path}${when}`, alike.map(clientText).sort().join(' ')];
 }
 

@@ -6,7 +6,6 @@ import { primitivesIn } from '../../../analysis/facts/primitives';
 import { observe } from '../../../analysis/judge/observe';
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
 import type { Baseline } from '../../../analysis/stress/baseline';
-import { groupBy } from '../../../kernel/group';
 import { entryOf } from '../../../kernel/records';
 import { inPrefix, networkOf, parseCidr } from '../../../network/addresses';
 import { firewallVerdict, type Packet, portMatches } from '../../../network/firewall';
@@ -126,7 +125,7 @@ export const unneededRanges = (world: World): string[] =>
 /** Leaves out the open ports of each machine that has only a few. */
 export function withoutSparePorts(found: readonly Weakness[]): Weakness[] {
   const open = found.filter(({ id }) => id === 'firewall-open');
-  const spare = [...groupBy(open, ({ machines }) => machines?.[0]).values()]
+  const spare = [...Map.groupBy(open, ({ machines }) => machines?.[0]).values()]
     .filter((own) => own.reduce((sum, { ports = 0 }) => sum + ports, 0) <= SPARE_PORTS_MAX)
     .flat();
 

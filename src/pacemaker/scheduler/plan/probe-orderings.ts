@@ -1,6 +1,5 @@
 /** Orders after a probe every action that would be wrong if the probe found its resource active. */
 
-import { groupBy } from '../../../kernel/group';
 import { entryOf } from '../../../kernel/records';
 import type { Collective, Primitive, Resource } from '../model/resource';
 import type { Phase, Task } from '../model/task';
@@ -42,12 +41,12 @@ export function orderSubstitutes(draft: Draft, substitutes: readonly Substitute[
 export function deriveProbeOrderings(draft: Draft, substitutes: readonly Substitute[]): void {
   const probed = draft.cluster.all.filter((each) => draft.all(each, 'probe').some(isOnANode)) as Primitive[];
   if (probed.length === 0) return;
-  const afterStops = groupBy(draft.declarations, ({ first }) => (first.task === 'stop' ? first.resource : null));
-  const standingIn = groupBy(substitutes, ({ machine, task }) => (task === 'probe' ? machine : null));
+  const afterStops = Map.groupBy(draft.declarations, ({ first }) => (first.task === 'stop' ? first.resource : null));
+  const standingIn = Map.groupBy(substitutes, ({ machine, task }) => (task === 'probe' ? machine : null));
   const triggering: Ordering[] = [];
   for (const { inputs } of draft.actions)
     for (const ordering of inputs) if (ordering.implies.includes('triggers')) triggering.push(ordering);
-  const triggers = groupBy(triggering, ({ first }) => first);
+  const triggers = Map.groupBy(triggering, ({ first }) => first);
   const triggeredBy = (action: Action) => triggers.get(action) ?? [];
 
   for (const resource of probed) {

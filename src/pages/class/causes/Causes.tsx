@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
 import { failingRows, groupsByCause } from '../../../classroom/roster/causes';
-import { groupBy } from '../../../kernel/group';
 import { useMessages, useTranslate } from '../../messages';
 import { CauseCard } from '../../shared/cause/CauseCard';
 import { labRoster } from '../gradebook/lab-roster';
@@ -51,7 +50,7 @@ export function Causes({ lab: only }: { lab?: string }) {
   const searched = results.filter((result) => causes.has(keyOf(result)));
   return (
     <section className={styles.causes} aria-label={words.title}>
-      {[...groupBy(searched, ({ lab }) => lab)].map(([lab, own]) => (
+      {[...Map.groupBy(searched, ({ lab }) => lab)].map(([lab, own]) => (
         <div key={lab.id}>
           {only === undefined && <h3>{translate(lab.title)}</h3>}
           <ul className={`class-card ${styles.groups}`}>

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../kernel/group';
 import { expanded, parseSections } from '../../shared/markdown/blocks';
 
 /** Markdown on paper. What the screen keeps folded, such as an answer or a step's solution, is only in the key. */
@@ -9,7 +8,7 @@ export function PaperText({ text, withKey }: { text: string; withKey: boolean })
     .flatMap(expanded);
   return [...blocks.entries()].map(([at, block]) => {
     if (block.kind === 'command')
-      return [...groupBy(block.commands, ({ text }) => text)].map(([command, typed]) => (
+      return [...Map.groupBy(block.commands, ({ text }) => text)].map(([command, typed]) => (
         <PaperCommand key={`${at} ${command}`} machines={typed.map(({ machine }) => machine)} command={command} />
       ));
     // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes raw HTML (html: false)

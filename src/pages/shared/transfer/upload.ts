@@ -1,5 +1,4 @@
 import { type Transfer, UPLOAD_BYTES_MAX } from '../../../engine/terminals/transfer-types';
-import { toBase64 } from '../../../lab/format/files';
 import { showError } from '../state/actions';
 import { engine } from '../state/engine';
 import { useTransfer } from './state';
@@ -11,7 +10,7 @@ async function uploadOne(machine: string, file: File): Promise<Transfer | null> 
   const bytes = await file.arrayBuffer().catch(() => null);
   if (!bytes) return { machine, path: file.name, problem: 'not-regular' };
   // macOS gives Hangul names as separate jamo, which nobody could type.
-  const [name, content] = [file.name.normalize('NFC'), toBase64(new Uint8Array(bytes))];
+  const [name, content] = [file.name.normalize('NFC'), new Uint8Array(bytes).toBase64()];
   const send = (replace: boolean) =>
     engine().ask('file.upload', { terminal: targetOf(machine).id, file: { name, content, replace } });
   const first = await send(false);

@@ -24,8 +24,7 @@ const ALLOWED_ATTRIBUTES =
   colspan dir disabled face for height hidden id lang max maxlength method min multiple name open placeholder readonly
   required role rows rowspan scope selected size start style title type valign value width`);
 
-const dataUrl = ({ type, body }: Content) =>
-  `data:${type};base64,${btoa(Array.from(bytesOf(body), (byte) => String.fromCharCode(byte)).join(''))}`;
+const dataUrl = ({ type, body }: Content) => `data:${type};base64,${bytesOf(body).toBase64()}`;
 
 export const isShowable = ({ type }: Content): boolean => /^(text|image)\/|json|javascript|xml/.test(type);
 

@@ -1,5 +1,4 @@
 import type { PublicView } from '../../../engine/view';
-import { groupBy } from '../../../kernel/group';
 import { affects, isDropping } from './links';
 
 /** Two sets of machines between which a network drops packets, in one direction or both. */
@@ -20,7 +19,7 @@ export function cutsOn(view: PublicView, network: string): NetworkCut[] {
     .sort((a, b) => b.peers.length - a.peers.length);
 
   const cuts: NetworkCut[] = [];
-  for (const side of groupBy(mostIsolatedFirst, ({ peers }) => peers.join()).values()) {
+  for (const side of Map.groupBy(mostIsolatedFirst, ({ peers }) => peers.join()).values()) {
     const others = side[0]?.peers.filter((peer) => !cuts.some(([listed]) => listed.includes(peer))) ?? [];
     if (others.length > 0) cuts.push([side.map(({ name }) => name), others]);
   }

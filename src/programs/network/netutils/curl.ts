@@ -274,8 +274,7 @@ function messageOf(process: Process, options: ParsedArgs, isFirst: boolean, cook
   const version = process.machine.packages.curl?.version.replace(/-.*/, '') ?? '7.76.1';
   const headers: Record<string, string> = { 'User-Agent': options.value('A') ?? `curl/${version}`, ...cookies };
   const user = options.value('u');
-  if (user !== undefined)
-    headers.Authorization = `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(user)))}`;
+  if (user !== undefined) headers.Authorization = `Basic ${new TextEncoder().encode(user).toBase64()}`;
   for (const line of options.values('H')) {
     const at = line.indexOf(':');
     if (at > 0) setEntry(headers, line.slice(0, at).trim(), line.slice(at + 1).trim());

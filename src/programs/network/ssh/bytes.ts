@@ -1,28 +1,10 @@
-const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-
-export function encodeBase64(bytes: readonly number[]): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += 3) {
-    const left = bytes.length - at;
-    const word = ((bytes[at] ?? 0) << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
-    text += BASE64.charAt(word >>> 18) + BASE64.charAt((word >>> 12) & 63);
-    text += left > 1 ? BASE64.charAt((word >>> 6) & 63) : '=';
-    text += left > 2 ? BASE64.charAt(word & 63) : '=';
-  }
-  return text;
-}
+export const encodeBase64 = (bytes: readonly number[]): string => Uint8Array.from(bytes).toBase64();
 
 /** The bytes of a base 64 text, or null when it isn't one. */
 export function decodeBase64(text: string): number[] | null {
   const plain = text.replace(/\s/g, '');
   if (plain === '' || plain.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(plain)) return null;
-  const bytes: number[] = [];
-  for (let at = 0; at < plain.length; at += 4) {
-    const value = (index: number) => Math.max(0, BASE64.indexOf(plain.charAt(at + index)));
-    const word = (value(0) << 18) | (value(1) << 12) | (value(2) << 6) | value(3);
-    bytes.push(word >>> 16, (word >>> 8) & 255, word & 255);
-  }
-  return bytes.slice(0, bytes.length - (plain.endsWith('==') ? 2 : plain.endsWith('=') ? 1 : 0));
+  return [...Uint8Array.fromBase64(plain)];
 }
 
 export function textBytes(text: string): number[] {

@@ -1,5 +1,5 @@
+import CRC32 from 'crc-32';
 import { entryOf } from '../../../kernel/records';
-import { crc32 } from '../../../machine/crc32';
 import { realPath } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { mountOf, mountTable } from '../../../storage/mounts';
@@ -50,7 +50,7 @@ export function fileSystemStatus(
   const values: Record<string, string | number> = {
     '%': '%',
     n: operand,
-    i: crc32(new TextEncoder().encode(mount?.source ?? '')).toString(16),
+    i: (CRC32.str(mount?.source ?? '') >>> 0).toString(16),
     l: 255,
     t: magic,
     T: name,

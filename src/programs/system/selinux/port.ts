@@ -1,4 +1,3 @@
-import { groupBy } from '../../../kernel/group';
 import { notSimulated } from '../../../kernel/support';
 import { contextOf } from '../../../machine/selinux/policy';
 import { LOCAL_PORTS, localPorts, POLICY_PORTS, type PortLabel } from '../../../machine/selinux/ports';
@@ -17,7 +16,7 @@ const columns = (type: string, protocol: string) => `${type.padEnd(30)} ${protoc
 
 async function list({ machine, stdout }: Process, isLocal: boolean): Promise<number> {
   const labels = [...localPorts(machine).reverse(), ...(isLocal ? [] : POLICY_PORTS)];
-  const rows = [...groupBy(labels, ({ type, protocol }) => columns(type, protocol))].map(
+  const rows = [...Map.groupBy(labels, ({ type, protocol }) => columns(type, protocol))].map(
     ([start, alike]) => `${start} ${alike.map(({ range }) => range).join(', ')}\n`,
   );
 

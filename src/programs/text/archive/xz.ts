@@ -1,5 +1,5 @@
 /** The xz format: a header, blocks of LZMA2 chunks, an index of the blocks, a footer. */
-import { crc32 } from '../../../machine/crc32';
+import Crc32 from 'crc-32';
 import { holding } from '../../../shell/memory';
 import { type Codec, corrupt } from './codec';
 import { Lzma, PROPERTIES } from './lzma';
@@ -14,7 +14,7 @@ const BLOCK_HEADER = [2, 0, 0x21, 1, 28, 0, 0, 0];
 const CONTROL = { packed: 0x80, newState: 0xa0, newProperties: 0xc0, newDictionary: 0xe0 };
 
 const word = (value: number) => [0, 8, 16, 24].map((shift) => (value >>> shift) & 255);
-const sumOf = (bytes: ArrayLike<number>) => word(crc32(Uint8Array.from(bytes)));
+const sumOf = (bytes: ArrayLike<number>) => word(Crc32.buf(Uint8Array.from(bytes)) >>> 0);
 const summed = (bytes: number[]) => [...bytes, ...sumOf(bytes)];
 const padded = (bytes: number[]) => bytes.concat([0, 0, 0].slice(0, -bytes.length & 3));
 const varint = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)]);

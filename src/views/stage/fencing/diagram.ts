@@ -1,6 +1,5 @@
 /** The fencing subject: every way to fence every node. */
 import { type Site, sitesOf } from '../../../analysis/health/sites';
-import { groupBy } from '../../../kernel/group';
 import { entryOf } from '../../../kernel/records';
 import { configuredLevels } from '../../../pacemaker/fencer/topology';
 import type { Machine } from '../../../world/machine';
@@ -90,7 +89,7 @@ function pathsOf(drawing: Drawing, way: Way): FencePath[] {
   const outcomeOf = ({ hops, problem, isTried }: (typeof drawn)[number]) =>
     JSON.stringify([isTried, problem, hops.map((hop) => (hop.kind === 'ownKey' ? hop.text : hop))]);
 
-  return [...groupBy(drawn, outcomeOf).values()].map((group): FencePath => {
+  return [...Map.groupBy(drawn, outcomeOf).values()].map((group): FencePath => {
     const { from, hops, problem, isTried } = group[0] as (typeof drawn)[number];
     const nodes = askers.length > 0 ? group.map((each) => each.from) : way.obstacle === 'disabled' ? target.peers : [];
     const ownKeys = group.flatMap((each) => each.hops.find(({ kind }) => kind === 'ownKey')?.code ?? []).join(' ');

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import {
   ClassError,
   type ClassProblem,
@@ -80,8 +81,7 @@ async function sendStatus(member: Membership): Promise<void> {
   latest = { ...answer, member: member.id };
   if (answer.announcement?.id !== useLive.getState().announcement?.id)
     useLive.setState({ announcement: answer.announcement });
-  if (JSON.stringify(answer.grades) !== JSON.stringify(member.grades))
-    changeMembership(member, { grades: answer.grades });
+  if (!deepEqual(answer.grades, member.grades)) changeMembership(member, { grades: answer.grades });
   if (recordOf(member).sender.noteServerStart(answer.atStart)) useLive.setState({ isWorkPacked: false });
   if (status.hand && answer.answeredHand === useLive.getState().member?.handSince)
     changeMembership(member, { handSince: undefined });

@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { SittingSender } from '../../../../classroom/sittings/sender';
 import { sittingKey } from '../../../../lab/format/sitting-key';
 import { showError } from '../../../shared/state/actions';
@@ -67,7 +68,7 @@ export class SittingConnection {
       problem,
       isStorageFailing: this.#isStorageFailing,
     };
-    if (JSON.stringify(open) === JSON.stringify(useSitting.getState().open)) return;
+    if (deepEqual(open, useSitting.getState().open)) return;
 
     useSitting.setState({ open });
     if (timeLeft > 0) noteRunningExam(sitting.lab, timeLeft);

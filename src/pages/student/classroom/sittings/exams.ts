@@ -1,3 +1,4 @@
+import { deepEqual } from 'fast-equals';
 import type { Member } from '../../../../classroom/live/protocol';
 import type { StudentExam, StudentExams } from '../../../../classroom/sittings/protocol';
 import type { Activity } from '../../../../course/syllabus/model';
@@ -14,7 +15,7 @@ export function noteExams(member: Member, { now, exams }: StudentExams, askedAt:
   if (askedAt < listedAt) return;
 
   listedAt = askedAt;
-  if (JSON.stringify(exams) !== JSON.stringify(useLive.getState().member?.exams)) changeMembership(member, { exams });
+  if (!deepEqual(exams, useLive.getState().member?.exams)) changeMembership(member, { exams });
   if (member.id === useLive.getState().member?.id) noteListedSitting({ now, exams });
 }
 

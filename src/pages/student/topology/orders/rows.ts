@@ -1,5 +1,4 @@
 /** Sorts the orders into rows by where they are. The drawing and the list both show these rows. */
-import { groupBy } from '../../../../kernel/group';
 import type { CopyView, OrdersView, OrderView } from '../../../../views/orders/order-view';
 import { lossText } from './loss-text';
 import type { OrderMessages } from './messages';
@@ -46,7 +45,7 @@ function writtenBatches(view: OrdersView, copy: CopyView, t: OrderMessages): Bat
     .filter((each) => each !== copy && !each.unreadable)
     .map(({ machine, written }) => ({ machine, ids: new Set(written) }));
   const lacking = ({ id }: OrderView) => peers.flatMap(({ machine, ids }) => (ids.has(id) ? [] : machine));
-  const groups = [...groupBy(pick(view, copy.written), (order) => lacking(order).join(', '))];
+  const groups = [...Map.groupBy(pick(view, copy.written), (order) => lacking(order).join(', '))];
   groups.sort(([, [a]], [, [b]]) => lacking(a).length - lacking(b).length);
 
   return groups.map(([key, orders]) => {
@@ -110,7 +109,7 @@ function missingRows(view: OrdersView, kind: 'lost' | 'unknown', t: OrderMessage
   const missing = view.orders.filter(({ state }) => state === kind);
   if (missing.length === 0) return [];
 
-  const byLoss = groupBy(missing, ({ loss }) => (loss && lossText(loss, t)) ?? t.batch[kind]);
+  const byLoss = Map.groupBy(missing, ({ loss }) => (loss && lossText(loss, t)) ?? t.batch[kind]);
   const groups = kind === 'lost' && byLoss.size <= LOSSES_MAX ? [...byLoss] : [[t.batch[kind], missing] as const];
   const batches = groups.map(([caption, orders]) => ({ key: caption, kind, caption, orders }));
   return [{ key: kind, name: t.row[kind], subtitle: t.row.count(view.costs[kind]), batches }];

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
 import type { DiskAccess, DiskView } from '../../../../views/disk-view';
 import { useMessages } from '../../../messages';
@@ -112,7 +111,7 @@ export function DiskUse({ machine }: { machine: string }) {
     };
   });
 
-  return [...groupBy(uses, ({ access, tone }) => `${access} ${tone}`)].map(([key, alike]) => {
+  return [...Map.groupBy(uses, ({ access, tone }) => `${access} ${tone}`)].map(([key, alike]) => {
     const { access, tone } = alike[0] as (typeof uses)[number];
     const isOrdinary = tone === 'storage';
     return (

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../kernel/group';
 import { useDrawing } from '../drawing';
 import { unitOf } from '../layout/layout';
 import { arcRoute } from '../layout/routes';
@@ -10,7 +9,7 @@ const REACH = 0.85;
 /** An arrow from the machine that a service has left to the one that runs it now. */
 export function Moves() {
   const { view, scene, layout } = useDrawing();
-  const moves = groupBy(movesOf(view), ({ from, to }) => `${from} ${to}`);
+  const moves = Map.groupBy(movesOf(view), ({ from, to }) => `${from} ${to}`);
 
   return (
     <Wires>

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../kernel/group';
 import type { MachineView } from '../../../../views/cluster-view';
 import { useMessages } from '../../../messages';
 import { useDrawing } from '../drawing';
@@ -21,7 +20,7 @@ export function WitnessTags({ witness }: { witness: MachineView }) {
   if (!witness.roles?.includes('qnetd')) return null;
 
   const voters = Object.values(view.machines).flatMap(({ name, qdevice }) => (qdevice ? { name, ...qdevice } : []));
-  return [...groupBy(voters, ({ state }) => state)].map(([state, nodes]) => (
+  return [...Map.groupBy(voters, ({ state }) => state)].map(([state, nodes]) => (
     <Tag
       key={state}
       {...LOOKS[state]}

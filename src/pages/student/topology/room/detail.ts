@@ -1,5 +1,3 @@
-import { groupBy } from '../../../../kernel/group';
-
 /** Text never shrinks. Where it doesn't fit, the elements with the lowest `data-detail` are left out. */
 export const DETAIL = {
   address: 1,
@@ -26,7 +24,7 @@ function detailsIn(flow: HTMLElement): HTMLElement[][] {
   elements.sort((a, b) => rankOf(a) - rankOf(b));
   // Half of a group's members would look like the whole group.
   return [
-    ...groupBy(elements, (each) =>
+    ...Map.groupBy(elements, (each) =>
       rankOf(each) === DETAIL.groupMember ? each.parentElement?.firstElementChild : each,
     ).values(),
   ];

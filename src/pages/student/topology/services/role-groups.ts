@@ -1,5 +1,4 @@
 import type { PublicView } from '../../../../engine/view';
-import { groupBy } from '../../../../kernel/group';
 import type { CopyView, GuestView, RouterView } from '../../../../views/role-view';
 import type { ServiceMessages } from './messages';
 import { replicationOf, volumeNames } from './service-text';
@@ -103,7 +102,7 @@ export function roleGroupsOf({ roles: { copies, routers, guests } }: PublicView,
         t,
       ),
     ),
-    ...[...groupBy(guests, ({ name }) => name)].map(([key, same]) => guestGroup(key, same, t)),
+    ...[...Map.groupBy(guests, ({ name }) => name)].map(([key, same]) => guestGroup(key, same, t)),
     ...addresses.map((key) =>
       routerGroup(
         key,

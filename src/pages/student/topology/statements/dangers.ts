@@ -1,6 +1,5 @@
 /** Statements about danger and harm to data. */
 import type { PublicView } from '../../../../engine/view';
-import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
 import type { Account } from '../../../../views/account/account-view';
 import { awaitsFencing } from '../../../shared/state/health';
@@ -35,7 +34,7 @@ export const earlierLoss = (view: PublicView): Statement[] => (isLossUrgent(view
 /** The VRRP masters of each address. */
 export function mastersOf({ roles }: PublicView): string[][] {
   const masters = roles.routers.filter(({ state }) => state === 'MASTER');
-  return [...groupBy(masters, ({ address }) => address).values()].map((same) => same.map(({ machine }) => machine));
+  return [...Map.groupBy(masters, ({ address }) => address).values()].map((same) => same.map(({ machine }) => machine));
 }
 
 const isUnsafe = ({ health }: PublicView) => health.state === 'unsafe';

@@ -1,6 +1,5 @@
 /** Statements about what the cluster is doing and waiting for, apart from fencing. */
 import type { PublicView } from '../../../../engine/view';
-import { groupBy } from '../../../../kernel/group';
 import { entryOf } from '../../../../kernel/records';
 import { DELAYS, type WaitKind } from '../../../../views/mechanism-view';
 import type { Statement, ToldWait } from './statement';
@@ -67,7 +66,7 @@ export function timers(view: PublicView): Statement[] {
 
   // Machines that wait for the same thing share a statement.
   const waits = TOLD_WAITS.flatMap((wait) =>
-    [...groupBy(waitsFor(view, wait).filter(isAwaited), ({ subject = '' }) => subject)].map(
+    [...Map.groupBy(waitsFor(view, wait).filter(isAwaited), ({ subject = '' }) => subject)].map(
       ([of, same]): Statement => ({
         kind: 'wait',
         tone: 'warn',

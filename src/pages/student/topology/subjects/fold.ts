@@ -1,5 +1,4 @@
 /** Shortens a subject's table for the overview. */
-import { groupBy } from '../../../../kernel/group';
 import type { DiagramRow, Mark } from '../../../../views/stage/diagram';
 
 interface AlikeCells {
@@ -15,7 +14,7 @@ export function foldCells({ cells }: DiagramRow): AlikeCells[] {
   // A challenge withholds some marks, and leaves their cells empty.
   const marked = cells.filter(({ marks }) => marks.length > 0);
 
-  return [...groupBy(marked, ({ marks }) => lookOf(marks)).values()].map((alike) => ({
+  return [...Map.groupBy(marked, ({ marks }) => lookOf(marks)).values()].map((alike) => ({
     machines: alike.map(({ machine }) => machine),
     marks: alike[0]?.marks ?? [],
   }));

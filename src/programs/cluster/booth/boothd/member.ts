@@ -1,9 +1,9 @@
 /** A member of a booth formation at work on one ticket: its log, its timers and its datagrams. */
+import CRC32 from 'crc-32';
 import { schedule } from '../../../../kernel/events';
 import { plain } from '../../../../kernel/plain';
 import { entryOf } from '../../../../kernel/records';
 import { bytesOf } from '../../../../machine/bytes';
-import { crc32 } from '../../../../machine/crc32';
 import { logTo } from '../../../../machine/log';
 import { holdsAddress } from '../../../../network/interfaces';
 import { connect } from '../../../../network/reach';
@@ -56,7 +56,7 @@ export const otherSites = ({ config, address }: BoothDaemon): string[] =>
   config.members.flatMap((member) => (member.kind === 'site' && member.address !== address ? [member.address] : []));
 
 /** By which a site is known in the CIB. */
-export const siteId = (address: string): number => crc32(bytesOf(address)) & 0x7fffffff;
+export const siteId = (address: string): number => CRC32.buf(bytesOf(address)) & 0x7fffffff;
 
 /** The site whose lease is valid. */
 export const leaderOf = ({ lease, rules }: Ticket, now: number): string | null =>

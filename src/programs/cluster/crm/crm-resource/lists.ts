@@ -46,7 +46,7 @@ function withoutNode(line: string, resource: Primitive): string {
   if (resource.status.activeOn.length > 1) return line.replace(/ \[ .* \]/, '');
   if (resource.status.activeOn.length !== 1) return line;
   const name = resource.status.activeOn[0]?.name ?? '';
-  return line.replace(new BoundedRegExp(`^(.*\\):\\t .*?) ${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}`), '$1');
+  return line.replace(new BoundedRegExp(`^(.*\\):\\t .*?) ${RegExp.escape(name)}`), '$1');
 }
 
 export function list(context: Context): number {

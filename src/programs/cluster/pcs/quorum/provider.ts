@@ -114,14 +114,14 @@ function forPcsd(step: CertificateStep, name: string): Run {
       fromBase64(input) ??
       fail(badValue(name, `b'${input.replaceAll('\n', '\\n')}'`, ['base64 encoded certificate']).message);
     const result = await certify(here(pcs), step, { document, cluster: pcs.options.value('--name') });
-    if (result !== '') pcs.print(btoa(String.fromCharCode(...bytesOf(result))));
+    if (result !== '') pcs.print(bytesOf(result).toBase64());
   };
 }
 
 function fromBase64(text: string): string | null {
   const digits = text.replace(/[^A-Za-z\d+/=]/g, '');
   if (digits.length % 4 !== 0 || !/^[^=]*={0,2}$/.test(digits)) return null;
-  return textOf(Uint8Array.from(atob(digits), (letter) => letter.charCodeAt(0)));
+  return textOf(Uint8Array.fromBase64(digits));
 }
 
 export const qdevice: Router = {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../../kernel/group';
 import type { Point } from '../../layout/geometry';
 import type { Line, Tone } from './parts';
 
@@ -36,9 +35,9 @@ export function asBus(lines: readonly Line[]): Line[] {
     ({ points }) => !active.some((line) => `${line.points}` === `${points}`),
   );
 
-  const buses = [...groupBy(uncovered, ({ tone }) => tone)].flatMap(([tone, own]): Line[] => {
+  const buses = [...Map.groupBy(uncovered, ({ tone }) => tone)].flatMap(([tone, own]): Line[] => {
     const legs = own.flatMap(legsOf);
-    const straights = groupBy(legs, ([from, to]) => (from[1] === to[1] ? `y ${from[1]}` : `x ${from[0]}`));
+    const straights = Map.groupBy(legs, ([from, to]) => (from[1] === to[1] ? `y ${from[1]}` : `x ${from[0]}`));
     const bus = [...straights.values()].flatMap(fused);
     return bus.length === legs.length ? own : bus.map((points) => ({ points, tone }));
   });

@@ -1,5 +1,4 @@
 import type { PublicView } from '../../../../../engine/view';
-import { groupBy } from '../../../../../kernel/group';
 import type { Flow, SessionView } from '../../../../../views/storage/storage-view';
 import { networkOfAddress } from '../../scene/networks';
 import { lacksAcl } from '../../statements/storage';
@@ -61,13 +60,13 @@ export function connectionsOf(view: PublicView, endOf: (session: SessionView) =>
     to: endOf(session),
     network: session.iscsi ? networkOfAddress(view, session.iscsi.portal) : null,
   }));
-  const groups = groupBy(routed, ({ session, to, network }) => JSON.stringify([session.machine, to, network]));
+  const groups = Map.groupBy(routed, ({ session, to, network }) => JSON.stringify([session.machine, to, network]));
 
   return [...groups.values()].map((group) => {
     const [{ session, to, network }] = group;
     const { machine } = session;
     const devices = layers.filter((layer) => group.some((each) => each.session.id === layer.session));
-    const flows = [...groupBy(devices, ({ disks }) => disks[0] ?? '')].map(
+    const flows = [...Map.groupBy(devices, ({ disks }) => disks[0] ?? '')].map(
       ([disk, own]) => [disk, strongestFlow(own.map(({ flow = 'idle' }) => flow))] as const,
     );
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../../kernel/group';
 import type { FencedNode, FencePath, HopKind } from '../../../../../views/stage/fencing/path-view';
 
 export const PATH_GLYPHS = { good: 'check', bad: 'cross', warn: 'warning', plain: 'dash' } as const;
@@ -43,7 +42,7 @@ export function pathGroupsOf(nodes: readonly FencedNode[]): PathGroup[] {
       activity?.state,
     ]);
   };
-  return [...groupBy(paths, keyOf)]
+  return [...Map.groupBy(paths, keyOf)]
     .map(([key, alike]) => ({ key, paths: alike }))
     .sort((a, b) => (a.paths[0]?.caption ?? '').localeCompare(b.paths[0]?.caption ?? ''));
 }

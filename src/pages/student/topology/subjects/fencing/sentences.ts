@@ -7,7 +7,7 @@ interface Sentence extends PathProblem {
 
 /** node1 is no part of node10. */
 const renamed = (text: string, from: string, to: string) =>
-  text.replace(new RegExp(`(?<![a-z\\d])${from.replace(/\W/g, '\\$&')}(?![a-z\\d])`, 'g'), to);
+  text.replace(new RegExp(`(?<![a-z\\d])${RegExp.escape(from)}(?![a-z\\d])`, 'g'), to);
 
 /** The problems of all paths, the broken hops first. Those that differ only in one node are said once. */
 export function sentencesOf(nodes: readonly FencedNode[]): Sentence[] {

@@ -1,5 +1,4 @@
 /** Constraints as pcs 0.12 lists them. */
-import { groupBy } from '../../../../../../kernel/group';
 import type { Element } from '../../../../../../world/xml';
 import { ruleState } from '../../../constraint/effect';
 import { negative, targetOf, titleOf } from '../../../constraint/location';
@@ -104,7 +103,7 @@ function bySign(members: readonly Element[], titles: [string, string], name: (ea
 export function linesByResource(locations: readonly Element[], view: View): string[] {
   const isPattern = (each: Element) => Number(targetOf(each).kind === 'pattern');
   const sorted = locations.toSorted((first, second) => isPattern(first) - isPattern(second));
-  return [...groupBy(sorted, (each) => titleOf(targetOf(each)))].flatMap(([title, members]) =>
+  return [...Map.groupBy(sorted, (each) => titleOf(targetOf(each)))].flatMap(([title, members]) =>
     titled(title, [
       ...bySign(members, ['Prefers:', 'Avoids:'], (each) => `node '${each.attributes.node}'`, view),
       ...members.flatMap((each) => titled(heading('Constraint', each, view), rulesLines(each, view))),
@@ -114,7 +113,7 @@ export function linesByResource(locations: readonly Element[], view: View): stri
 
 /** Location constraints by node, in the order of first mention. */
 export function linesByNode(locations: readonly Element[], view: View): string[] {
-  return [...groupBy(locations, (each) => each.attributes.node ?? '')].flatMap(([node, members]) =>
+  return [...Map.groupBy(locations, (each) => each.attributes.node ?? '')].flatMap(([node, members]) =>
     titled(`Node: ${node}`, bySign(members, ['Preferred by:', 'Avoided by:'], subject, view)),
   );
 }
