@@ -84,7 +84,9 @@ export default defineConfig({
     },
   },
   // Found late, these would make the development server reload the page.
-  optimizeDeps: { include: ['fflate', 'idb', 'unbash'] },
+  optimizeDeps: {
+    include: ['@exodus/bytes/encoding-browser.js', 'fast-equals', 'fastest-levenshtein', 'fflate', 'idb', 'unbash'],
+  },
   server: { port: 5173, strictPort: false },
   // Static files for whoever asks, by whichever name a classroom has for this computer.
   preview: { port: 4173, allowedHosts: true },

@@ -36,3 +36,26 @@ test('CP949 has the syllables that EUC-KR lacks, from the first to the last', ()
 test('what is no text is refused', () => {
   expect(() => decodeText(Uint8Array.of(0x81, 0xff, 0xff, 0x00))).toThrow(EncodingError);
 });
+
+test.each([
+  ['c1a4c0ba', '정은'],
+  ['c3d6bcd6', '최솔'],
+  ['b3a1', '끝'],
+  ['6563686f20c8aec0ce', 'echo 확인'],
+  ['706373bfa1bcad', 'pcs에서'],
+])('very short CP949 is read: %s', (hex, text) => {
+  expect(decodeText(Uint8Array.fromHex(hex))).toBe(text);
+});
+
+test.each([
+  ['node1# echo Gr\xf6\xdfe\n', 'node1# echo Größe\n'],
+  ['\xc1ngel', 'Ángel'],
+  ['it\x92s', 'it’s'],
+  ['CONCEI\xc7\xc3O', 'CONCEIÇÃO'],
+  ['M\xfcller', 'Müller'],
+])('Windows-1252 is never taken for CP949: %j', (raw, text) => {
+  const bytes = Buffer.from(raw, 'latin1');
+
+  expect(() => decodeText(bytes)).toThrow(EncodingError);
+  expect(decodeText(bytes, 'windows-1252')).toBe(text);
+});

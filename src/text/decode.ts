@@ -1,38 +1,45 @@
-import { decodeCp949 } from './cp949';
+import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-browser.js';
 
 /** A file is in no supported encoding. The message is shown to the user. */
 export class EncodingError extends Error {
   override readonly name = 'EncodingError';
 }
 
-/** Byte order marks and their encodings. */
-const MARKS: readonly (readonly [encoding: string, mark: readonly number[]])[] = [
-  ['utf-8', [0xef, 0xbb, 0xbf]],
-  ['utf-16le', [0xff, 0xfe]],
-  ['utf-16be', [0xfe, 0xff]],
-];
+/** Korean has characters that touch no Latin letter. Western text that happens to be valid CP949, like "Größe", has none. */
+const KOREAN = /(?<![A-Za-z])\P{ASCII}(?![A-Za-z])/u;
 
 /**
- * Text of a file as people save it: UTF-8, UTF-16 with a byte-order mark or without, or CP949, in which Korean Windows still
- * saves. Lines end with a line feed. Throws EncodingError.
+ * Text of a file as people save it: UTF-8, UTF-16, or CP949, in which Korean Windows still saves. Anything else is read
+ * leniently as `otherwise`. Lines end with a line feed. Throws EncodingError if there is no `otherwise`.
+ *
+ * No detecting library will do: each misreads short Korean or Western files. The README has the measurements.
  */
-export function decodeText(bytes: Uint8Array): string {
-  const marked = MARKS.find(([, mark]) => mark.every((byte, at) => bytes[at] === byte));
-  const encodings = marked ? [marked[0]] : [...withoutMark(bytes), 'utf-8', 'cp949'];
-  for (const encoding of encodings) {
-    try {
-      const text = encoding === 'cp949' ? decodeCp949(bytes) : new TextDecoder(encoding, { fatal: true }).decode(bytes);
-      return text.replace(/\r\n?/g, '\n');
-    } catch (error) {
-      if (!(error instanceof TypeError)) throw error;
-    }
+export function decodeText(bytes: Uint8Array, otherwise?: 'windows-1252' | 'utf-8'): string {
+  const unicode = getBOMEncoding(bytes) ?? unmarkedUtf16(bytes);
+  const text = unicode ? strictly(unicode, bytes) : (strictly('utf-8', bytes) ?? korean(bytes));
+  if (text === null && !otherwise) throw new EncodingError('the file is neither UTF-8 nor UTF-16 nor CP949 text');
+
+  return (text ?? new TextDecoder(otherwise).decode(bytes)).replace(/\r\n?/g, '\n');
+}
+
+function strictly(encoding: string, bytes: Uint8Array): string | null {
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error;
+    return null;
   }
-  throw new EncodingError('the file is neither UTF-8 nor UTF-16 nor CP949 text');
+}
+
+/** The web's name for CP949 is "euc-kr". Node's own decoder of that name lacks most of its syllables. */
+function korean(bytes: Uint8Array): string | null {
+  const text = strictly('euc-kr', bytes);
+  return text !== null && KOREAN.test(text) ? text : null;
 }
 
 /** UTF-16 that begins with two letters of ASCII has a zero in every second byte. */
-function withoutMark([first, second, third, fourth]: Uint8Array): string[] {
-  if (first !== 0 && second === 0 && third !== 0 && fourth === 0) return ['utf-16le'];
-  if (first === 0 && second !== 0 && third === 0 && fourth !== 0) return ['utf-16be'];
-  return [];
+function unmarkedUtf16([first, second, third, fourth]: Uint8Array): string | null {
+  if (first !== 0 && second === 0 && third !== 0 && fourth === 0) return 'utf-16le';
+  if (first === 0 && second !== 0 && third === 0 && fourth !== 0) return 'utf-16be';
+  return null;
 }

@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { LabError } from '../../lab/format/problem';
 import { isZip, zipEntries } from '../../lab/format/zip';
-import { decodeText, EncodingError } from '../../text/decode';
+import { decodeText } from '../../text/decode';
 import { XmlError } from '../../xml/parse';
 import { GradebookError } from './messages';
 import type { RosterEntry } from './students';
@@ -103,8 +103,10 @@ function tablesIn(bytes: Uint8Array): Table[] {
     if ((entries?.reduce((sum, { size }) => sum + size, 0) ?? bytes.length) > BYTES_MAX)
       throw new GradebookError('unreadable');
     if (entries) return sheetsOf(entries).map((rows) => ({ rows }));
-    const text = textOf(bytes).replace(/^"?sep=."?\n/i, '');
+    // Western Excel saves Windows-1252.
+    const text = decodeText(bytes, 'windows-1252').replace(/^"?sep=."?\n/i, '');
     if (/[\x00-\x08]|^\s*(%PDF|[{<[])/.test(text)) throw new GradebookError('unreadable');
+    // Papa Parse's own detection gives up at a title or a total, which has fewer cells, and divides "Doe, Jane".
     return SEPARATORS.map((delimiter) => {
       const tight = text.replace(new RegExp(`(^|[${delimiter}]) +"`, 'gm'), '$1"');
       const { data, errors } = Papa.parse<string[]>(tight, { delimiter });
@@ -113,19 +115,6 @@ function tablesIn(bytes: Uint8Array): Table[] {
   } catch (error) {
     if (error instanceof LabError) throw new GradebookError('damagedRoster');
     throw error instanceof XmlError ? new GradebookError('unreadable') : error;
-  }
-}
-
-/** Western Excel saves Windows-1252. Its "Müller" fails as CP949, or gets a Korean character inside a Latin word. */
-function textOf(bytes: Uint8Array): string {
-  const western = () => new TextDecoder('windows-1252').decode(bytes).replace(/\r\n?/g, '\n');
-  try {
-    const text = decodeText(bytes);
-    const isCp949 = !bytes.includes(0) && new TextDecoder().decode(bytes).includes('\ufffd');
-    return isCp949 && !/\p{Script=Hangul}{2}/u.test(text) ? western() : text;
-  } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
-    return western();
   }
 }
 

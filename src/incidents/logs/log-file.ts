@@ -1,7 +1,7 @@
 /** A log's text, piece by piece, so that a large log is never in memory as one string. */
 
 import { concatenated } from '../../machine/bytes';
-import { decodeText, EncodingError } from '../../text/decode';
+import { decodeText } from '../../text/decode';
 import type { GivenFile } from '../files/unpack';
 
 export type LogFile = GivenFile | (Omit<GivenFile, 'bytes'> & { readonly text: string });
@@ -10,14 +10,7 @@ const PIECE_BYTES = 32_768;
 const LINE_FEED = 10;
 
 /** A log may hold any bytes, such as the half-written line of a node that lost its power. */
-export function textIn(bytes: Uint8Array): string {
-  try {
-    return decodeText(bytes);
-  } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
-    return new TextDecoder().decode(bytes).replace(/\r\n?/g, '\n');
-  }
-}
+export const textIn = (bytes: Uint8Array): string => decodeText(bytes, 'utf-8');
 
 /** Each piece consists of whole rows. */
 export function* piecesOf(...files: readonly LogFile[]): Generator<string> {

@@ -1,6 +1,6 @@
 import CRC32 from 'crc-32';
-import { Inflate, strFromU8 } from 'fflate';
-import { decodeText, EncodingError } from '../../text/decode';
+import { Inflate } from 'fflate';
+import { decodeText } from '../../text/decode';
 import { FILES } from './mistakes';
 import { LabError, problemIn } from './problem';
 
@@ -109,11 +109,4 @@ function inflated(data: Uint8Array, size: number): Uint8Array | null {
 }
 
 /** Zips from Windows and macOS do not declare the encoding of names. */
-function pathOf(name: Uint8Array): string {
-  try {
-    return decodeText(name);
-  } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
-    return strFromU8(name, true);
-  }
-}
+const pathOf = (name: Uint8Array) => decodeText(name, 'windows-1252');
