@@ -1,3 +1,4 @@
+import CRC32 from 'crc-32';
 import * as z from 'zod/mini';
 import { isSecretExam } from '../../course/syllabus/secret-exam';
 import { decodeText, EncodingError } from '../../text/decode';
@@ -14,7 +15,8 @@ import { rosterIn, rosterSchema } from './students';
 
 const FORMAT = 3;
 const files = z.record(z.string(), z.string());
-const header = z.object({ quorate: z.literal('gradebook'), format: z.int() });
+/** Backups have a checksum since 2.0.0. */
+const header = z.object({ quorate: z.literal('gradebook'), format: z.int(), checksum: z.optional(z.int()) });
 
 /** The records of its grades are among the entries. */
 const backupSchema = z.object({
@@ -46,14 +48,21 @@ function formatOf({ entries, labs }: GradebookBackup): number {
   return hasKey((key) => key.startsWith(OVERRIDE) || key.startsWith(SITTING)) ? 2 : 1;
 }
 
-export const backupText = (backup: GradebookBackup): string =>
-  `${JSON.stringify({ quorate: 'gradebook', format: formatOf(backup), ...backup })}\n`;
+const checksumOf = (file: object) => CRC32.str(JSON.stringify({ ...file, checksum: undefined })) >>> 0;
+
+export function backupText(backup: GradebookBackup): string {
+  const file = { quorate: 'gradebook', format: formatOf(backup), ...backup };
+  return `${JSON.stringify({ ...file, checksum: checksumOf(file) })}\n`;
+}
 
 /** Throws GradebookError. */
 export function readGradebookBackup(bytes: Uint8Array): GradebookBackup {
   try {
     const value: unknown = JSON.parse(decodeText(bytes));
-    if (z.parse(header, value).format > FORMAT) throw new GradebookError('release');
+    const { format, checksum } = z.parse(header, value);
+    if (format > FORMAT) throw new GradebookError('release');
+    if (checksum !== undefined && checksum !== checksumOf(value as object)) throw new GradebookError('backup');
+
     const backup = z.parse(backupSchema, value);
     const entries = new Map(backup.entries);
     z.parse(rosterSchema, JSON.parse(entries.get(ROSTER) || '[]'));
