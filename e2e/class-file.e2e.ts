@@ -7,7 +7,7 @@ import { classClient } from '../src/classroom/live/client';
 import { openClassFile } from '../src/classroom/server/database';
 import { startClassServer } from './class-server';
 
-const KILLS = 50;
+const KILLS = 100;
 const PYTHON = 'import sqlite3, sys; print(sqlite3.connect(sys.argv[1]).execute(sys.argv[2]).fetchone()[0])';
 
 /** A command that takes a file and a query. */

@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import { pathToFileURL } from 'node:url';
 import { Checksum } from './checksum';
-import { LOCK_WAIT_MS, SQLITE, sqliteCode } from './class-file';
+import { LOCK_WAIT_MS, lacksRoom, SQLITE, sqliteCode } from './class-file';
 import { APPLICATION_ID, FORMAT } from './schema';
 
 const SQLITE_HEAD = 'SQLite format 3\0';
@@ -27,7 +27,25 @@ export function openToRead(path: string): DatabaseSync {
   // No server has such a file open. SQLite would create a log for it, which fails in a read-only folder.
   if (usesLog(path) && !existsSync(`${path}-wal`)) url.search = 'immutable=1';
 
-  return new DatabaseSync(url, { readOnly: true, timeout: LOCK_WAIT_MS });
+  const open = () => new DatabaseSync(url, { readOnly: true, timeout: LOCK_WAIT_MS });
+  const database = open();
+  if (!lacksRoomToRead(database)) return database;
+
+  // SQLite then keeps the log's index in memory.
+  database.close();
+  url.search = 'readonly_shm=1';
+  return open();
+}
+
+/** Reading a log needs an index of it on the disk. Any other error is left to the caller's queries. */
+function lacksRoomToRead(database: DatabaseSync): boolean {
+  try {
+    database.exec('PRAGMA schema_version');
+    return false;
+  } catch (error) {
+    if (!sqliteCode(error)) throw error;
+    return lacksRoom(error);
+  }
 }
 
 /** `source` has the class. A server of 1.4.0 or earlier that crashed may have left a torn file, and the whole class beside it. */

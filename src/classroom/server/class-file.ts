@@ -17,20 +17,31 @@ export const LOCK_WAIT_MS = 1_000;
 export const sqliteCode = (error: unknown): number =>
   error instanceof Error && 'errcode' in error ? Number(error.errcode) & 0xff : 0;
 
+/** A full disk gives either code, depending on which file can't grow. */
+export const lacksRoom = (error: unknown): boolean => [SQLITE.io, SQLITE.full].includes(sqliteCode(error));
+
 /** Node binds every number as a real, which SQLite would turn into the text "1.0". */
 const bound = (values: readonly SQLInputValue[]) =>
   values.map((value) => (Number.isSafeInteger(value) ? BigInt(value as number) : value));
 
+export interface Connection {
+  readonly database: DatabaseSync;
+  readonly checksum: Checksum;
+  close(): void;
+  /** Set while a full disk allows only reading. It closes this connection, and tries again for one that can write. */
+  readonly reopen?: () => Connection;
+}
+
 /** An open class file. */
 export class ClassFile {
-  readonly #database: DatabaseSync;
-  readonly #checksum: Checksum;
-  readonly #close: () => void;
+  #connection: Connection;
 
-  constructor(database: DatabaseSync, checksum: Checksum, close = () => database.close()) {
-    this.#database = database;
-    this.#checksum = checksum;
-    this.#close = close;
+  constructor(connection: Connection) {
+    this.#connection = connection;
+  }
+
+  get #database(): DatabaseSync {
+    return this.#connection.database;
   }
 
   all(sql: string, values: SQLInputValue[] = []): Record<string, unknown>[] {
@@ -42,10 +53,11 @@ export class ClassFile {
 
   /** Returns once the transaction is on the disk. Throws StorageError. */
   write(statements: readonly Statement[]): void {
+    this.#connection = this.#connection.reopen?.() ?? this.#connection;
     try {
       this.#database.exec('BEGIN IMMEDIATE');
       this.#run(statements);
-      this.#checksum.update();
+      this.#connection.checksum.update();
       this.#database.exec('COMMIT');
     } catch (error) {
       if (this.#database.isTransaction) this.#database.exec('ROLLBACK');
@@ -54,7 +66,7 @@ export class ClassFile {
   }
 
   close(): void {
-    if (this.#database.isOpen) this.#close();
+    if (this.#database.isOpen) this.#connection.close();
   }
 
   /** A typing class repeats two statements hundreds of times in one transaction, so each is compiled only once. */

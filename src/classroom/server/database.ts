@@ -4,7 +4,7 @@ import { copyFileSync, existsSync, rmSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 import type { Language } from '../../text/translated';
 import { Checksum } from './checksum';
-import { ClassFile, LOCK_WAIT_MS, SQLITE, sqliteCode } from './class-file';
+import { ClassFile, type Connection, LOCK_WAIT_MS, lacksRoom, SQLITE, sqliteCode } from './class-file';
 import { checkClassFile, openToRead } from './class-file-check';
 import { ClassFileError } from './class-file-error';
 import { classFileMessages } from './class-file-messages';
@@ -15,10 +15,12 @@ import { beginLog, endLog } from './write-ahead-log';
 /** It holds everybody's credentials, so only its owner may read it. */
 const MODE = 0o600;
 
-/** Opens a class file for this process alone to write, and creates it if there is none. It and `close` throw ClassFileError. */
+/**
+ * Opens a class file for this process alone to write, and creates it if there is none. On a full disk it can be read, and
+ * written once there is room. It and `close` throw ClassFileError.
+ */
 export function openClassFile(name: string, language: Language = 'en'): ClassFile {
   let lock: DatabaseSync | undefined;
-  let database: DatabaseSync | undefined;
   try {
     const path = finalPath(name);
     lock = new DatabaseSync(`${path}-lock`);
@@ -32,33 +34,54 @@ export function openClassFile(name: string, language: Language = 'en'): ClassFil
       rmSync(source);
     }
 
-    const opened = new DatabaseSync(path, { timeout: LOCK_WAIT_MS });
-    database = opened;
-    beginLog(opened);
-    const checksum = new Checksum(opened);
-    checksum.follow();
-
-    return new ClassFile(opened, checksum, () => {
+    const release = (end: () => void) => {
       try {
-        endLog(opened, path);
+        end();
       } catch (error) {
         throw isOfStorage(error) ? new ClassFileError(classFileMessages[language].keptLog(name, error.message)) : error;
       } finally {
         lock?.close();
       }
-    });
+    };
+    return new ClassFile(connect(path, release));
   } catch (error) {
-    database?.close();
     lock?.close();
     throw explained(error, name, language);
   }
 }
 
+/** `release` runs the last work on the file, and gives up the lock. */
+function connect(path: string, release: (end: () => void) => void): Connection {
+  const writer = new DatabaseSync(path, { timeout: LOCK_WAIT_MS });
+  try {
+    beginLog(writer);
+    const checksum = new Checksum(writer);
+    checksum.follow();
+    return { database: writer, checksum, close: () => release(() => endLog(writer, path)) };
+  } catch (error) {
+    writer.close();
+    if (!lacksRoom(error)) throw error;
+  }
+
+  const reader = plainConnection(openToRead(path));
+  const reopen = () => {
+    reader.close();
+    return connect(path, release);
+  };
+  return { ...reader, close: () => release(reader.close), reopen };
+}
+
+const plainConnection = (database: DatabaseSync): Connection => ({
+  database,
+  checksum: new Checksum(database),
+  close: () => database.close(),
+});
+
 /** Opens a class file as it is at this moment, and changes nothing. Throws ClassFileError. */
 export function readClassFile(name: string, language: Language = 'en'): ClassFile {
   try {
     const database = openToRead(soundSource(finalPath(name), name, language));
-    const file = new ClassFile(database, new Checksum(database));
+    const file = new ClassFile(plainConnection(database));
     database.exec('BEGIN; SELECT 1 FROM class');
     return file;
   } catch (error) {
@@ -85,7 +108,7 @@ function explained(error: unknown, name: string, language: Language): unknown {
 function newClass(): Uint8Array {
   const database = new DatabaseSync(':memory:');
   try {
-    createClass(new ClassFile(database, new Checksum(database)));
+    createClass(new ClassFile(plainConnection(database)));
     return database.serialize();
   } finally {
     database.close();

@@ -24,7 +24,11 @@ export class UnreliableClass {
   store!: ClassStore;
   #routes!: ReturnType<typeof classRoutes>;
   readonly #sqlite = new DatabaseSync(':memory:');
-  readonly #file = new ClassFile(this.#sqlite, new Checksum(this.#sqlite));
+  readonly #file = new ClassFile({
+    database: this.#sqlite,
+    checksum: new Checksum(this.#sqlite),
+    close: () => this.#sqlite.close(),
+  });
   readonly #delayed: Request[] = [];
   readonly #database: ClassDatabase = {
     all: (sql, values) => this.#file.all(sql, values),
