@@ -6,7 +6,7 @@ import { toolsParameter } from '../kernel/tool-set';
 import { bytesOf, type LabFiles } from '../lab/format/files';
 import { labJsonSchema } from '../lab/format/json-schema';
 import type { Lab } from '../lab/format/model';
-import { packLink, packZip, SAFE_LINK_LENGTH, unpackZip } from '../lab/format/pack';
+import { LINK_LENGTH_MAX, packLink, packZip, SAFE_LINK_LENGTH, unpackZip } from '../lab/format/pack';
 import { LabError, problemText } from '../lab/format/problem';
 import { labKey, readLab } from '../lab/format/read-lab';
 import { studentEdition } from '../lab/format/student-edition';
@@ -104,6 +104,10 @@ export async function packLab(args: readonly string[]): Promise<number> {
     }
     if (link !== undefined) {
       const address = `${link.replace(/#.*/, '')}#${packLink(files)}${toolsParameter(tools)}`;
+      if (address.length > LINK_LENGTH_MAX)
+        throw new CliError(
+          `the link would have ${address.length} characters, and browsers open at most ${LINK_LENGTH_MAX}: hand out a zip instead`,
+        );
       process.stdout.write(`${address}\n`);
       if (address.length > SAFE_LINK_LENGTH)
         process.stderr.write(`The link has ${address.length} characters and may be cut on its way: a zip is safer.\n`);

@@ -30,7 +30,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   }
 
   const world = await worldFor(values);
-  const entries = readTranscript(file, Object.keys(world.machines));
+  const entries = readTranscript(file, Object.keys(world.machines), values.save !== undefined);
   const simulation = new Simulation(world);
   const player = new TranscriptPlayer(simulation);
   for (const note of player.cluster.notes) process.stderr.write(`quorate: ${note}\n`);

@@ -95,7 +95,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
 
 /** A command that fails is reported and the test goes on: a slip may be just what is to be found. */
 async function clusterAfter(file: string | undefined, start: World): Promise<World> {
-  const entries = file === undefined ? [] : readTranscript(file, Object.keys(start.machines));
+  const entries = file === undefined ? [] : readTranscript(file, Object.keys(start.machines), true);
   const simulation = new Simulation(start);
   const player = new TranscriptPlayer(simulation);
   for (const entry of entries) {

@@ -71,8 +71,16 @@ export function parseTranscript(text: string, machines: readonly string[] = []):
   return entries;
 }
 
-export const readTranscript = (file: string, machines?: readonly string[]): Entry[] =>
-  parseTranscript(readText(file), machines);
+/** An empty transcript is usually a mistake, but may serve to save or test a world as it is. Throws CliError. */
+export function readTranscript(file: string, machines: readonly string[] = [], mayBeEmpty = false): Entry[] {
+  const entries = parseTranscript(readText(file), machines);
+  if (entries.length > 0) return entries;
+
+  const complaint = `${file === '-' ? 'standard input' : file} has no commands`;
+  if (!mayBeEmpty) throw new CliError(`${complaint}: write lines such as "node1# pcs status"`);
+  process.stderr.write(`quorate: ${complaint}\n`);
+  return entries;
+}
 
 function reading<R>(read: () => R): R {
   try {

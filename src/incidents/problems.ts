@@ -19,6 +19,10 @@ const REFUSALS = {
     en: `The files are larger than the limit of ${GIVEN} MB. Make a report of a shorter time span (--from and --to), or open fewer logs.`,
     ko: `파일이 한도인 ${GIVEN} MB보다 큽니다. 기간을 줄여서(--from, --to) 보고서를 다시 만들거나 로그를 줄여서 여십시오.`,
   }),
+  'log-too-large': (file: string) => ({
+    en: `${file} is larger than the limit of ${UNPACKED} MB for a log. Cut out the hours around the incident, and open those.`,
+    ko: `${file}: 로그의 한도인 ${UNPACKED} MB보다 큽니다. 장애 전후의 몇 시간만 잘라서 여십시오.`,
+  }),
   'expands-too-much': (file: string) => ({
     en: `${file} unpacks to more than the limit of ${UNPACKED} MB, or to more than ${EXPANSION_MAX} times its size. Make a report of a shorter time span (--from and --to).`,
     ko: `${file}: 압축을 풀면 한도인 ${UNPACKED} MB 또는 원래 크기의 ${EXPANSION_MAX}배를 넘습니다. 기간을 줄여서(--from, --to) 보고서를 다시 만드십시오.`,

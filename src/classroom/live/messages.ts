@@ -6,7 +6,8 @@ const mb = (bytes: number) => `${bytes / 1e6} MB`;
 
 export const problemMessages: Catalog<Record<ClassProblem, string>> = {
   en: {
-    invalid: `The class server can’t read this. A name needs a letter or digit, and has at most ${LIMITS.nameLength} characters.`,
+    invalid: 'The class server can’t read this: it is damaged, or not what was expected.',
+    'bad-name': `A name or ID needs a letter or digit, and has at most ${LIMITS.nameLength} characters.`,
     credential: 'The class server doesn’t accept this link or code.',
     origin: 'The class server answers only its own pages. A proxy must pass on the Host header, with its port.',
     'other-student': 'This result has another name than the one that joined the class.',
@@ -37,7 +38,8 @@ export const problemMessages: Catalog<Record<ClassProblem, string>> = {
     unreachable: 'The class server is not reachable.',
   },
   ko: {
-    invalid: `수업 서버가 읽을 수 없는 내용입니다. 이름은 글자나 숫자를 포함하여 ${LIMITS.nameLength}자 이하여야 합니다.`,
+    invalid: '수업 서버가 읽을 수 없는 내용입니다. 손상되었거나 형식이 다릅니다.',
+    'bad-name': `이름과 ID는 글자나 숫자를 포함하여 ${LIMITS.nameLength}자 이하여야 합니다.`,
     credential: '수업 서버에서 사용할 수 없는 링크 또는 코드입니다.',
     origin:
       '수업 서버는 자신이 제공한 페이지에만 응답합니다. 프록시는 Host 헤더를 포트 번호까지 그대로 전달해야 합니다.',

@@ -189,6 +189,7 @@ export interface ReceivedEntry {
 
 export const HTTP_STATUS = {
   invalid: 400,
+  'bad-name': 400,
   credential: 401,
   origin: 403,
   'other-student': 403,

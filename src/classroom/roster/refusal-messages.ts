@@ -1,8 +1,10 @@
+import { TEXT_MAX } from '../../engine/class/code-text';
 import type { Refusal, RefusalReason } from '../../engine/class/refusal';
 import type { Catalog, Language, Translated } from '../../text/translated';
 
 const en = {
   unreadable: 'It can’t be read: it is another kind of file, or was cut off or damaged',
+  'too-large': `It is larger than the limit of ${TEXT_MAX / 1e6} MB for a result`,
   backup: 'It is a backup, not a result. Ask the student to open it and choose Hand in',
   release: 'It needs a newer release of Quorate',
   'other-lab': 'It is a result of another lab',
@@ -22,6 +24,7 @@ const en = {
 
 const ko: typeof en = {
   unreadable: '읽을 수 없습니다. 종류가 다른 파일이거나, 잘렸거나 손상되었습니다',
+  'too-large': `결과의 크기 한도인 ${TEXT_MAX / 1e6} MB보다 큽니다`,
   backup: '결과가 아닌 백업 파일입니다. 학생에게 이 파일을 열고 결과를 제출하도록 안내하십시오',
   release: '더 새로운 버전의 Quorate가 필요합니다',
   'other-lab': '다른 실습의 결과입니다',

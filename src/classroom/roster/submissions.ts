@@ -1,10 +1,10 @@
 import type { VerifiedResult } from '../../engine/class/check';
 import type { Claim } from '../../engine/class/claim';
-import { codesIn, TEXT_MAX, worldHeaderOf } from '../../engine/class/code-text';
+import { codesIn, TEXT_MAX, TOO_LARGE, worldHeaderOf } from '../../engine/class/code-text';
 import type { Refusal } from '../../engine/class/refusal';
 import { isLitter } from '../../lab/format/files';
 import { FILES } from '../../lab/format/mistakes';
-import { gunzip } from '../../lab/format/pack';
+import { gunzip, UnpackedSizeError } from '../../lab/format/pack';
 import { LabError } from '../../lab/format/problem';
 import { isZip, zipEntries } from '../../lab/format/zip';
 import type { LabMode } from '../../lab/grading/display';
@@ -68,6 +68,7 @@ interface Budget {
 
 /** A file without a result still gets a row, so that no student's file is skipped silently. */
 const blank = (source: string): Submission[] => [{ source, text: '' }];
+const tooLarge = (source: string): Submission[] => [{ source, text: TOO_LARGE }];
 
 const numbered = (source: string, texts: readonly string[]): Submission[] =>
   texts.map((text, at) => ({ source: texts.length === 1 ? source : `${source} (${at + 1})`, text }));
@@ -100,7 +101,7 @@ function endOfObject(text: string): number {
 
 /** The same for a file: a text, a mail, a spreadsheet, or a zip of those such as an LMS exports. */
 export async function submissionsInFile(source: string, file: Blob): Promise<Submission[]> {
-  if (file.size > BYTES_MAX) return blank(source);
+  if (file.size > BYTES_MAX) return tooLarge(source);
   if (isLitter(source.replace(/^.*\//, '')) || source.includes('__MACOSX')) return [];
   // A file that was deleted meanwhile is listed as unreadable, and the others are still read.
   const content = await file.arrayBuffer().catch(() => null);
@@ -114,7 +115,7 @@ function submissionsInBytes(source: string, bytes: Uint8Array, budget: Budget, d
   try {
     if (isZip(bytes)) return submissionsInZip(source, bytes, budget, depth);
     if (isGzip(bytes)) return submissionsInGzip(source, bytes, budget, depth);
-    if (bytes.length > TEXT_MAX) return blank(source);
+    if (bytes.length > TEXT_MAX) return tooLarge(source);
     const text = decodeText(bytes);
     const inParts = mailParts(text).flatMap((part) => submissionsInBytes(source, part, budget, depth + 1));
     // A mail has its text twice, as plain text and as HTML, and a greeting beside its attachment.
@@ -122,7 +123,7 @@ function submissionsInBytes(source: string, bytes: Uint8Array, budget: Budget, d
     return found.size > 0 ? numbered(source, [...found]) : submissionsInText(source, text);
   } catch (error) {
     if (!(error instanceof EncodingError || error instanceof LabError)) throw error;
-    return blank(source);
+    return error instanceof UnpackedSizeError ? tooLarge(source) : blank(source);
   }
 }
 

@@ -1,13 +1,17 @@
 import type { Context } from 'hono';
 import * as z from 'zod/mini';
-import { ClassError } from '../live/protocol';
+import { ClassError, type ClassProblem } from '../live/protocol';
 
 /** Throws ClassError. */
-export function parse<Value>(schema: z.ZodMiniType<Value>, body: Buffer | string): Value {
+export function parse<Value>(
+  schema: z.ZodMiniType<Value>,
+  body: Buffer | string,
+  problem: ClassProblem = 'invalid',
+): Value {
   try {
     return z.parse(schema, JSON.parse(body.toString()));
   } catch (error) {
-    throw error instanceof SyntaxError || error instanceof z.core.$ZodError ? new ClassError('invalid') : error;
+    throw error instanceof SyntaxError || error instanceof z.core.$ZodError ? new ClassError(problem) : error;
   }
 }
 

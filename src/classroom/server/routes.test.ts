@@ -173,7 +173,7 @@ test('bad, large and frequent requests are refused, for their sender only', asyn
   onTestFinished(() => void vi.useRealTimers());
   const { enrol } = await openClass();
   for (const name of ['', ' ', '\u200b', 'a\x1b[2J', 'x'.repeat(101)])
-    await expect(enrol(name)).rejects.toThrow('invalid');
+    await expect(enrol(name)).rejects.toThrow('bad-name');
   const [kim, lee] = [await enrol('Kim'), await enrol('Lee')];
   await expect(lee.handIn('{')).rejects.toThrow('invalid');
   await expect(lee.savePart(RUN, '{"code":"QR1.a.Q&lab=b"}')).rejects.toThrow('invalid');

@@ -75,7 +75,7 @@ export function classRoutes(
     .post('/join', async (context) => {
       const { admissions, allowances } = services;
       requireCode(context, store.invitation);
-      const application = parse(applicationSchema, await allowances.body(context, LIMITS.statusBytes));
+      const application = parse(applicationSchema, await allowances.body(context, LIMITS.statusBytes), 'bad-name');
       // A whole class may be waiting for approval, which the invitation's allowance wouldn't cover.
       allowances.admit(admissions.isWaiting(application) ? `ticket ${application.ticket}` : store.invitation);
       return context.json(admissions.apply(application));

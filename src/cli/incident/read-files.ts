@@ -4,7 +4,7 @@ import { asLongLog } from '../../incidents/files/long-log';
 import { isBinaryJournal, isRelevant } from '../../incidents/files/relevance';
 import type { GivenFile } from '../../incidents/files/unpack';
 import { UNPACKED_BYTES_MAX } from '../../incidents/limits';
-import { checkGivenSize, printable } from '../../incidents/problems';
+import { checkGivenSize, IncidentError, printable } from '../../incidents/problems';
 import { CliError } from '../cli-error';
 import { expandWildcards } from '../wildcards';
 
@@ -49,7 +49,8 @@ export function readFiles(operands: readonly string[]): GivenFile[] {
   const isNameOnly = ({ path, isFromArchive }: (typeof files)[number]) => isFromArchive && isBinaryJournal(path);
   const sized = found.map((file): typeof file & Pick<GivenFile, 'chunks' | 'isPacked'> & { size: number } => {
     const size = isNameOnly(file) ? 0 : (file.stats?.size ?? 0);
-    const log = size <= UNPACKED_BYTES_MAX && asLongLog(file.path, size, () => chunksOf(file.path, size));
+    const log = asLongLog(file.path, size, () => chunksOf(file.path, size));
+    if (log && size > UNPACKED_BYTES_MAX) throw new IncidentError('log-too-large', file.path);
     // The limit protects the memory, and a long log stays on disk.
     return log ? { ...file, ...log, size: 0 } : { ...file, size };
   });

@@ -3,6 +3,9 @@ export const CODE_MARK = 'QR1.';
 /** Largest unpacked size of a result, in bytes. */
 export const TEXT_MAX = 16_000_000;
 
+/** Is kept in place of a file that exceeds TEXT_MAX, so that every grading can give the reason. */
+export const TOO_LARGE = '(too large)';
+
 /** The first fields of a world file, which students hand in by mistake. Undefined for any other text. */
 export const worldHeaderOf = (text: string): string | undefined =>
   /^\{\s*"format":\s*\d+,\s*"name":\s*"[^"]*",\s*"now":/.exec(text)?.[0];

@@ -1,9 +1,9 @@
 import { gzipSync, strFromU8, strToU8 } from 'fflate';
 import * as z from 'zod/mini';
 import { FILES } from '../../lab/format/mistakes';
-import { gunzip } from '../../lab/format/pack';
+import { gunzip, UnpackedSizeError } from '../../lab/format/pack';
 import { LabError } from '../../lab/format/problem';
-import { CODE_MARK, TEXT_MAX } from './code-text';
+import { CODE_MARK, TEXT_MAX, TOO_LARGE } from './code-text';
 import { RefusalError } from './refusal';
 
 /** Packs data into a single word for a chat, a form or an address. */
@@ -28,11 +28,14 @@ export function readAs<Value>(schema: z.ZodMiniType<Value>, text: string): Value
 }
 
 function parse(text: string): unknown {
+  if (text === TOO_LARGE) throw new RefusalError('too-large');
+
   try {
     if (!text.startsWith(CODE_MARK)) return JSON.parse(text);
     const packed = Uint8Array.fromBase64(text.split('.')[1] ?? '', { alphabet: 'base64url' });
     return JSON.parse(strFromU8(gunzip(packed, 'code', TEXT_MAX, FILES.damaged())));
   } catch (error) {
+    if (error instanceof UnpackedSizeError) throw new RefusalError('too-large');
     if (error instanceof SyntaxError || error instanceof LabError) throw new RefusalError('unreadable');
     throw error;
   }

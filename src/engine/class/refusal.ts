@@ -1,5 +1,6 @@
 export type RefusalReason =
   | 'unreadable'
+  | 'too-large'
   | 'backup'
   | 'release'
   | 'other-lab'

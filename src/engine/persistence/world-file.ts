@@ -19,8 +19,9 @@ async function gunzip(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
   let size = 0;
   const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')).getReader();
   for (;;) {
-    const { value } = await unpacked.read().catch((error: Error) => {
-      throw new Error(`the file is damaged: ${error.message}`);
+    const { value } = await unpacked.read().catch((cause: unknown) => {
+      // Each platform words the reason differently, or not at all.
+      throw new Error('the file is damaged or incomplete: copy or download it again', { cause });
     });
     if (!value) break;
     parts.push(value);

@@ -13,7 +13,12 @@ import { zipEntries } from './zip';
 const LINK = 'labzip';
 /** The longest message that Discord takes. Mail and other messengers cut links somewhat later. */
 export const SAFE_LINK_LENGTH = 2_000;
+/** Chromium opens no address much longer than this. */
+export const LINK_LENGTH_MAX = 2_000_000;
 const CHUNK_BYTES = 4096;
+
+/** The data may be sound, but unpacks to more than is allowed. */
+export class UnpackedSizeError extends LabError {}
 
 /** The same files give the same bytes. */
 export function packZip(files: LabFiles): Uint8Array<ArrayBuffer> {
@@ -83,7 +88,7 @@ function bounded(name: string, most: number): (part: Uint8Array) => Uint8Array {
   let size = 0;
   return (part) => {
     size += part.length;
-    if (size > most) throw new LabError([problemIn(name, FILES.tooLarge(most))]);
+    if (size > most) throw new UnpackedSizeError([problemIn(name, FILES.tooLarge(most))]);
     return part;
   };
 }

@@ -6,6 +6,7 @@ import * as incident from '../../../src/incidents/limits';
 import { NODES_MAX, RESOURCES_MAX } from '../../../src/incidents/rehearsal/refusals';
 import { WORK_MAX } from '../../../src/lab/expressions/meter';
 import { LIMITS } from '../../../src/lab/format/limits';
+import { LINK_LENGTH_MAX } from '../../../src/lab/format/pack';
 import { probeBudget } from '../../../src/lab/grading/checks';
 import { STEPS_MAX as JQ_STEPS_MAX } from '../../../src/programs/text/jq/evaluate';
 import * as memory from '../../../src/shell/memory';
@@ -44,6 +45,7 @@ const SECTIONS = {
     ],
     ['a download', size(transfer.DOWNLOAD_BYTES_MAX)],
     ['a result, unpacked', size(RESULT_MAX)],
+    ['a link with a lab or a course', `${count(LINK_LENGTH_MAX)} characters`],
   ],
   Commands: [
     [

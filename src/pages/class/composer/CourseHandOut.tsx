@@ -5,7 +5,7 @@ import { syllabusSchema } from '../../../course/syllabus/schema';
 import { syllabusForStudents } from '../../../course/syllabus/student-edition';
 import type { LabFiles } from '../../../lab/format/files';
 import { jsonSchemaOf } from '../../../lab/format/json-schema';
-import { packZip, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
+import { LINK_LENGTH_MAX, packZip, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
 import { LabError, problemText } from '../../../lab/format/problem';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
@@ -39,7 +39,7 @@ export function CourseHandOut({ files }: { files: LabFiles }) {
         {edition.problems.map((problem) => problemText(problem, language)).join('\n')}
       </p>
     );
-  const { link } = edition;
+  const link = edition.link.length > LINK_LENGTH_MAX ? '' : edition.link;
   const saveWhole = () =>
     save('course-with-solutions.zip', {
       ...files,
@@ -56,9 +56,10 @@ export function CourseHandOut({ files }: { files: LabFiles }) {
         <button
           type="button"
           className="button primary"
+          disabled={!link}
           onClick={async () => setCopied((await copyText(link)) ? link : '')}
         >
-          {copied === link ? t.copied : t.copy}
+          {link && copied === link ? t.copied : t.copy}
         </button>
         <button type="button" className="button" onClick={() => save('course.zip', edition.files)}>
           {t.studentZip}
@@ -66,12 +67,14 @@ export function CourseHandOut({ files }: { files: LabFiles }) {
         <button type="button" className="button" onClick={saveWhole}>
           {t.fullZip}
         </button>
-        <a href={link} target="_blank" rel="noopener">
-          {t.preview}
-        </a>
+        {link && (
+          <a href={link} target="_blank" rel="noopener">
+            {t.preview}
+          </a>
+        )}
       </div>
       <small>
-        {t.handOut} {link.length > SAFE_LINK_LENGTH && t.long(link.length)}
+        {link ? t.handOut : t.tooLong(LINK_LENGTH_MAX)} {link.length > SAFE_LINK_LENGTH && t.long(link.length)}
       </small>
     </div>
   );
