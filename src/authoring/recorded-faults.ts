@@ -1,16 +1,7 @@
 /** The faults that an author injects while recording, as lines of a script. */
 import { stringify } from 'yaml';
 import type { Fault } from '../faults/fault';
-import { recover } from '../kernel/expected-errors';
-import { readDirective } from '../simulation/scripts/directive';
-import { ScriptError } from '../simulation/scripts/script';
 import type { Step } from './script-text';
-
-export interface RecordedFault {
-  readonly fault: Fault;
-  /** Its line in the script, from 1. */
-  readonly line: number;
-}
 
 export const faultStep = (fault: Fault): Step => ({
   machine: 'fault',
@@ -37,16 +28,4 @@ export function isRepair(fault: Fault): boolean {
     default:
       return fault.kind === 'heal';
   }
-}
-
-/** The faults of a script that break something, including those that are commented out. */
-export function recordedFaults(script: string): RecordedFault[] {
-  return script.split(/\r?\n/).flatMap((text, at) => {
-    const command = /^(?:# )?fault# (.*)/.exec(text)?.[1];
-    if (command === undefined) return [];
-
-    const line = at + 1;
-    const directive = recover(ScriptError, undefined, () => readDirective({ machine: 'fault', command, line }));
-    return directive && 'fault' in directive && !isRepair(directive.fault) ? { fault: directive.fault, line } : [];
-  });
 }

@@ -98,7 +98,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
   const proposed = await propose(draft, start.begun, numbered, onProgress);
 
   const proposals = keptProposals(proposed.proposals, settings.goals);
-  const ids = [...idsFor(ungraded, proposals)];
+  const ids = [...idsFor(proposals)];
   const { source: graded, orphans } = withChangedGoals(
     addProposals(ungraded, proposals, proposed.tolerated, language) ?? ungraded,
     ids.map(([, goal]) => goal),

@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
-import { blankLab } from '../blank';
-import { fieldsOf } from '../lab-yaml';
-import { withIntendedFailure } from './failing-failover';
+import { saysFailoverFails } from './failing-failover';
 
 test.each([
-  ['The failover will fail.', ['takeover-fails']],
-  ['If the failover fails, read the log.', undefined],
-])('a draft that says %j tolerates %j', (text, tolerated) => {
-  const files = withIntendedFailure({ ...blankLab(), 'en.md': text });
-  expect(fieldsOf(files['lab.yaml']).tolerated).toEqual(tolerated);
+  ['The failover will fail.', true],
+  ['If the failover fails, read the log.', false],
+])('%j means the failover to fail: %s', (text, isMeant) => {
+  expect(saysFailoverFails(text)).toBe(isMeant);
 });

@@ -1,6 +1,5 @@
 import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
-import type { Goal } from '../../lab/format/model';
 import { weaknessesLeft } from '../../lab/grading/weaknesses';
 import { changedEffect, newWeakness } from '../../lab/prover/mutants/effects';
 import { harmfulEdits } from '../../lab/prover/mutants/harms';
@@ -9,7 +8,6 @@ import { commandOmissions, stepOmission } from '../../lab/prover/omissions/omiss
 import type { ScriptStep } from '../../simulation/scripts/script';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
-import { uniqueId } from '../lab-yaml';
 import { accessEffects } from './access-effects';
 import { type Attempt, attemptOf, gradedWorlds, someOf } from './attempt';
 import { balancerEffects } from './balancer-effects';
@@ -24,7 +22,7 @@ import { type ChosenGoal, goalOf } from './goal-of';
 import { hereDocumentOf, innerLines, opensCrm, withoutLine } from './inner-lines';
 import { machineEffects } from './machine-effects';
 import { mountEffects } from './mount-effects';
-import { keyOf, missesGoal, Observer } from './observer';
+import { keyOf, Observer } from './observer';
 import type { RightAttempts } from './right-attempts';
 import { serviceEffects } from './service-effects';
 import { siteEffects } from './site-effects';
@@ -79,12 +77,10 @@ export class GoalChooser {
   readonly #omissions: (Omitted & { readonly noticedBy?: Choice })[] = [];
   readonly #effectsIn: (world: World) => Effect[];
 
-  /** `existing` are the goals that the lab has already. */
   constructor(
     readonly context: Omit<Context, 'world'>,
     readonly steps: readonly ScriptStep[],
     readonly solved: Attempt,
-    readonly existing: readonly Goal[],
     readonly state: StateChooser,
     readonly right: RightAttempts,
   ) {
@@ -194,8 +190,7 @@ export class GoalChooser {
     const fresh = new Set(without(purposes, this.#effectsIn(start)));
     const exclusions = [...exclusionEffects(solved), ...(await spareDiskEffects(solved))];
     const all = [...purposes, ...exclusions.map((effect) => ({ ...effect, mustLast: true }))];
-    for (const [name, alike] of groupBy(all, (effect) => effect.name)) {
-      if (this.existing.some(({ id }) => id === uniqueId(name, []))) continue;
+    for (const alike of groupBy(all, (effect) => effect.name).values()) {
       const seen: Record<'plain' | 'guard', Effect[]> = { plain: [], guard: [] };
       for (const effect of alike) {
         // Of two effects with one subject, the second is a weaker form of the first.
@@ -215,7 +210,7 @@ export class GoalChooser {
   }
 
   async #isNoticed(attempt: Attempt): Promise<boolean> {
-    return (await missesGoal(this.existing, attempt)) || (await this.#firstMissed(attempt)) !== undefined;
+    return (await this.#firstMissed(attempt)) !== undefined;
   }
 
   async #firstMissed(attempt: Attempt): Promise<Choice | undefined> {

@@ -2,10 +2,8 @@ import { expect, test } from 'vitest';
 import type { Fault } from '../../faults/fault';
 import { startWorld } from '../../lab/worlds/worlds';
 import { blankLab } from '../blank';
-import { faultStep, recordedFaults } from '../recorded-faults';
 import { runStep } from '../run-step';
-import { stepText } from '../script-text';
-import { proposeForFaults } from './fault-promises';
+import { proposeForText } from './fault-promises';
 import { promisedFault } from './promised-fault';
 import { PromiseChooser } from './promises';
 import { RightAttempts } from './right-attempts';
@@ -15,51 +13,38 @@ const CUT: Fault = { kind: 'link', from: 'node1', cut: true };
 
 const pair = await startWorld(PAIR, 1);
 
-async function proposed(command: string, faults: readonly Fault[], more = '') {
+const LINK_CUT = 'node2 must survive when the link is cut.';
+
+async function proposed(command: string, prose: string, commands = '') {
   const files = blankLab(PAIR, ['node1', 'node2']);
   const source = files['lab.yaml']?.replace(
     'goals: []',
-    `goals: [{id: g, text: {ko: G, en: G}, succeeds: node1# true}]\n${more}`,
+    'goals: [{id: g, text: {ko: G, en: G}, succeeds: node1# true}]',
   );
   const { world } = await runStep(pair, { machine: 'node1', user: 'root', command: `${command}; sleep 30` });
   const chooser = new PromiseChooser(world, source ?? '', (id) => id, await RightAttempts.of(files, pair));
 
-  const script = faults.map((fault) => `# ${stepText(faultStep(fault))}`).join('\n');
-  const { promises, untested } = await proposeForFaults(recordedFaults(script), chooser, []);
-  return { promises: promises.map(({ promise }) => promise), untested };
+  const { promises, unkept } = await proposeForText({ prose, commands }, chooser, []);
+  return { promises: promises.map(({ promise }) => promise), unkept };
 }
 
 test('a cut link gives promises about the service and the winner of the fence race', async () => {
   const delay = 'pcs stonith update fence pcmk_delay_base="node1:0s;node2:10s"';
 
-  expect(await proposed(delay, [CUT, { kind: 'heal' }, CUT])).toEqual({
+  expect(await proposed(delay, LINK_CUT)).toEqual({
     promises: [
       { served: '192.168.90.200', oneHolder: '192.168.90.200', under: ['split'] },
       { staysUp: ['node2'], under: ['split'] },
     ],
-    untested: [],
+    unkept: [],
   });
 });
 
-test('a fault that gets no promise is reported with the reason', async () => {
-  const faults: Fault[] = [
-    { kind: 'disk', machine: 'node1', action: 'fill' },
-    { kind: 'power', machine: 'node1', action: 'off' },
-  ];
-
-  expect(await proposed('pcs constraint location web avoids node2', faults)).toEqual({
+test('a fault that the solution does not survive is reported', async () => {
+  expect(await proposed('pcs constraint location web avoids node2', '', 'virsh destroy node1')).toEqual({
     promises: [],
-    untested: [
-      { line: 1, why: 'no-promise' },
-      { line: 2, why: 'not-kept' },
-    ],
+    unkept: ['virsh destroy node1'],
   });
-});
-
-test("a fault that one of the lab's promises has is not proposed again", async () => {
-  const stated = 'promises: [{served: 192.168.90.200, under: [split]}]';
-
-  expect(await proposed('true', [CUT], stated)).toEqual({ promises: [], untested: [] });
 });
 
 test.each<[Fault, string | undefined]>([

@@ -1,43 +1,10 @@
-/** Proposes promises for the faults that an author has tried or described. */
+/** Proposes promises for the faults that an author describes. */
 import { nodesOf } from '../../faults/scene';
 import type { PromisedFault } from '../../lab/format/promise-schema';
-import { fieldsOf } from '../lab-yaml';
 import { gradableLab } from '../partial-lab';
-import type { RecordedFault } from '../recorded-faults';
 import { describedFaults, namedSurvivors } from './described-faults';
-import { promisedFault } from './promised-fault';
 import type { PromiseChooser } from './promises';
-import type { Proposal, Untested } from './proposal';
-
-const takesPromises = ({ source }: PromiseChooser) => gradableLab({ 'lab.yaml': source }) !== null;
-
-function coveredKinds({ source }: PromiseChooser, usual: readonly Proposal[]): Set<PromisedFault | undefined> {
-  const { promises } = fieldsOf(source);
-  const stated = Array.isArray(promises) ? promises : [];
-  return new Set([...stated, ...usual.map(({ promise }) => promise)].flatMap((each) => each?.under ?? []));
-}
-
-/** `usual` has the promises that are proposed anyway. */
-export async function proposeForFaults(
-  faults: readonly RecordedFault[],
-  chooser: PromiseChooser,
-  usual: readonly Proposal[],
-): Promise<{ promises: Proposal[]; untested: Untested[] }> {
-  const isPossible = takesPromises(chooser);
-  const covered = coveredKinds(chooser, usual);
-
-  const byKind = new Map<PromisedFault, Proposal[]>();
-  const untested: Untested[] = [];
-  for (const { fault, line } of faults) {
-    const kind = isPossible ? promisedFault(fault, chooser.solved) : undefined;
-    if (covered.has(kind)) continue;
-
-    if (kind && !byKind.has(kind)) byKind.set(kind, await promisesUnder(kind, chooser, nodesOf(chooser.solved)));
-    if (!kind) untested.push({ line, why: 'no-promise' });
-    else if (byKind.get(kind)?.length === 0) untested.push({ line, why: 'not-kept' });
-  }
-  return { promises: [...byKind.values()].flat(), untested };
-}
+import type { Proposal } from './proposal';
 
 /** `unkept` has the sentences and commands whose fault the solution doesn't survive. */
 export async function proposeForText(
@@ -45,16 +12,17 @@ export async function proposeForText(
   chooser: PromiseChooser,
   usual: readonly Proposal[],
 ): Promise<{ promises: Proposal[]; unkept: string[] }> {
-  const { solved } = chooser;
-  const covered = coveredKinds(chooser, usual);
-  const faults = takesPromises(chooser) && nodesOf(solved).length > 0 ? describedFaults(prose, commands, solved) : [];
+  const { solved, source } = chooser;
+  const covered = new Set(usual.flatMap(({ promise }) => promise?.under ?? []));
+  const isTestable = gradableLab({ 'lab.yaml': source }) !== null && nodesOf(solved).length > 0;
+  const faults = isTestable ? describedFaults(prose, commands, solved) : [];
 
   const promises: Proposal[] = [];
   const unkept: string[] = [];
-  for (const { kind, source } of faults.filter((fault) => !covered.has(fault.kind))) {
+  for (const { kind, source: cause } of faults.filter((fault) => !covered.has(fault.kind))) {
     const kept = await promisesUnder(kind, chooser, namedSurvivors(prose, solved));
     promises.push(...kept);
-    if (kept.length === 0) unkept.push(source);
+    if (kept.length === 0) unkept.push(cause);
   }
   return { promises, unkept };
 }

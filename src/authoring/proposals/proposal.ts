@@ -33,18 +33,11 @@ export interface Waived {
   readonly text: Translated;
 }
 
-/** A fault in the solution for which no promise is proposed. */
-export interface Untested {
-  readonly line: number;
-  readonly why: 'no-promise' | 'not-kept';
-}
-
 export interface Proposed {
   readonly proposals: readonly Proposal[];
   /** The steps that change something, but that no goal needs. */
   readonly unnoticed: readonly ScriptStep[];
   readonly unchecked: readonly Unchecked[];
-  readonly untested: readonly Untested[];
   /** The text's sentences and commands that have a fault, for which the solution keeps no promise. */
   readonly unkept: readonly string[];
   readonly waived: readonly Waived[];

@@ -3,17 +3,16 @@ import { commandBlocks } from '../../lab/format/tasks';
 import { asksFor } from '../../lab/prover/mutants/task';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
-import { fieldsOf, uniqueId } from '../lab-yaml';
+import { uniqueId } from '../lab-yaml';
 import type { ImportProgress } from '../messages';
 import { gradableLab } from '../partial-lab';
 import { captures, unique } from '../patterns';
-import type { RecordedFault } from '../recorded-faults';
 import { afterIdling } from '../run-step';
 import { addProposals } from './add-proposals';
 import { attemptOf } from './attempt';
 import { GoalChooser } from './choose-goals';
 import { exemptionsFor } from './exemptions';
-import { proposeForFaults, proposeForText } from './fault-promises';
+import { proposeForText } from './fault-promises';
 import type { ChosenGoal } from './goal-of';
 import { PromiseChooser } from './promises';
 import type { Proposal, Proposed } from './proposal';
@@ -54,15 +53,14 @@ function proposalsOf(goals: readonly ChosenGoal[], steps: readonly ScriptStep[])
 }
 
 /**
- * Proposes the goals and promises that a draft lacks, by trying its solution, and the solution without each step. The draft's
- * right attempts meet them too. `faults` are those that the author has tried. Throws LabError if one of those can't be read.
+ * Proposes goals and promises for a lab that has none, by trying its solution, and the solution without each step. The lab's
+ * right attempts meet them too. Throws LabError if one of those can't be read.
  */
 export async function propose(
   files: LabFiles,
   start: World,
   steps: readonly ScriptStep[],
   onProgress?: (progress: ImportProgress) => void,
-  faults: readonly RecordedFault[] = [],
 ): Promise<Proposed> {
   const source = files['lab.yaml'] ?? '';
   const text = { ko: files['ko.md'] ?? '', en: files['en.md'] ?? '' };
@@ -80,10 +78,9 @@ export async function propose(
     asksFor: (name: string, value: string) => asksFor({ text, challenge: null, goals: [] }, name, value),
   };
   const delayed = await attemptOf([await afterIdling(start, DELAY_MS)], steps);
-  const existing = gradableLab(files)?.goals ?? [];
-  const state = new StateChooser(context, solved, delayed.end, existing, right);
-  const { goals, unnoticed } = await new GoalChooser(context, steps, solved, existing, state, right).choose(
-    (done, of) => onProgress?.({ stage: 'goals', done, of }),
+  const state = new StateChooser(context, solved, delayed.end, right);
+  const { goals, unnoticed } = await new GoalChooser(context, steps, solved, state, right).choose((done, of) =>
+    onProgress?.({ stage: 'goals', done, of }),
   );
   const unchecked = uncheckedValues(steps, goals, state.unchecked(), unnoticed);
   const proposals = proposalsOf(goals, steps);
@@ -92,25 +89,22 @@ export async function propose(
   const withGoals = addProposals(source, proposals, []) ?? '';
   const lab = gradableLab({ ...files, 'lab.yaml': withGoals }) ?? undefined;
   const tolerances = await tolerancesFor({ ...context, world: solved.end }, right, lab);
-  const lacksPromises = !fieldsOf(source).promises && steps.length > 0;
   const selectorOf = (id: string) => {
     const primitive = primitivesOf(solved.end).find((each) => each.id === id);
     return primitive ? nameOf(primitive, { ...context, world: solved.end }).selector : id;
   };
   onProgress?.({ stage: 'faults', done: 1, of: 2 });
   const chooser = new PromiseChooser(solved.end, withGoals, selectorOf, right);
-  const usual = lacksPromises ? await chooser.usual() : [];
-  const { promises, untested } = await proposeForFaults(faults, chooser, usual);
+  const usual = steps.length > 0 ? await chooser.usual() : [];
   const commands = `${context.typed}\n${context.shown}`;
-  const described = await proposeForText({ prose, commands }, chooser, [...usual, ...promises]);
+  const described = await proposeForText({ prose, commands }, chooser, usual);
 
   const waived = [...state.waived(), ...right.waived];
   const exempt = lab ? await exemptionsFor(lab, steps, solved, right) : [];
   return {
-    proposals: [...proposals, ...usual, ...promises, ...described.promises],
+    proposals: [...proposals, ...usual, ...described.promises],
     unnoticed,
     unchecked,
-    untested,
     unkept: described.unkept,
     waived,
     exempt,

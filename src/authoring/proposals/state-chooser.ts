@@ -1,6 +1,5 @@
 import { groupBy } from '../../kernel/group';
-import type { Goal } from '../../lab/format/model';
-import { type Entry, entriesIn, isHeld, selectorIn, unreadable } from '../../lab/grading/state';
+import { type Entry, isHeld, selectorIn, unreadable } from '../../lab/grading/state';
 import { RELATION } from '../../lab/grading/state/resource';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -46,15 +45,9 @@ export class StateChooser {
     readonly context: Omit<Context, 'world'>,
     readonly solved: Attempt,
     readonly delayed: World,
-    existing: readonly Goal[],
     readonly right: RightAttempts,
   ) {
-    const { start } = context;
-    const checks = existing.flatMap((goal) =>
-      goal.checks.flatMap(({ behaviour }) => (behaviour?.state ? [behaviour.state] : [])),
-    );
-    const taken = new Set(checks.flatMap((check) => entriesIn(check, start)).map(idOf));
-    this.#changes = this.#lastingChanges(start).filter((change) => !taken.has(idOf(change)));
+    this.#changes = this.#lastingChanges(context.start);
   }
 
   /** Demands what the task's sentences ask for. */

@@ -11,7 +11,6 @@ import { Files } from './panels/Files';
 import { Preview } from './panels/Preview';
 import { Problems } from './panels/Problems';
 import { Proof } from './panels/Proof';
-import { Proposals } from './panels/Proposals';
 import { Terminals } from './panels/Terminals';
 import { Tester } from './panels/Tester';
 
@@ -23,7 +22,6 @@ const PANELS: Record<PanelName, ComponentType> = {
   proof: Proof,
   preview: Preview,
   tester: Tester,
-  proposals: Proposals,
   topology: lazy(async () => ({ default: (await import('../student/topology/TopologyPanel')).TopologyPanel })),
   faults: () => <FaultPanel offersClusters={false} />,
   world: Terminals,

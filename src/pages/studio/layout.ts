@@ -19,7 +19,7 @@ export const layout = Model.fromJson({
       {
         type: 'row',
         weight: 48,
-        children: [tabs(50, 'preview', 'tester', 'proposals', 'topology'), tabs(50, 'world')],
+        children: [tabs(50, 'preview', 'tester', 'topology'), tabs(50, 'world')],
       },
     ],
   },

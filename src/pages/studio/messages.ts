@@ -8,7 +8,6 @@ const en = {
     proof: 'Proof',
     preview: 'Preview',
     tester: 'Goals and hints',
-    proposals: 'Proposals',
     topology: 'Topology',
     faults: 'Faults',
     world: 'World',
@@ -82,7 +81,7 @@ const en = {
   binary: 'This file isn’t text. It is saved with the lab as it is.',
   noText: (file: string) => `What you write in ${file} is shown here.`,
 
-  firstSteps: 'Write the commands of your solution in solution.sh. Then Propose goals, and Prove.',
+  firstSteps: 'Write your solution in solution.sh and its goals in lab.yaml. Then press Prove.',
   reviewing: 'Checking…',
   noProblems: 'No problems found. Press Prove to test the grading.',
   prove: 'Prove',
@@ -119,26 +118,9 @@ const en = {
   tasks: {
     starting: 'Building the start world…',
     playing: 'Playing the script…',
-    proposing: 'Trying the solution, and leaving out each step…',
   },
   startChanged: 'The lab’s start state has changed.',
 
-  propose: 'Propose goals',
-  noProposals: 'Write solution.sh, then press Propose goals.',
-  nothingChanged: 'solution.sh has no further effect to propose. To check anything else, write a goal with succeeds.',
-  addGoals: (count: number) => `Add ${count} to lab.yaml`,
-  tolerated: (seen: string) => `The solution leaves these weaknesses, so students may too: ${seen}`,
-  unnoticed: (line: number, machine: string) =>
-    `No goal needs line ${line} of solution.sh (${machine}). Write a goal for it, or delete the line.`,
-  unchecked: (line: number, values: string) =>
-    `Line ${line} of solution.sh: no proposed goal checks this directly: ${values}`,
-  untested: {
-    'no-promise': (line: number) =>
-      `The fault in line ${line} of solution.sh is not tested, because no promise covers it in this lab. Write a trial for it under exam in lab.yaml.`,
-    'not-kept': (line: number) =>
-      `The fault in line ${line} of solution.sh is not tested, because the solution or a right attempt fails the test with it.`,
-  },
-  fixYamlFirst: 'Fix the problems in lab.yaml before adding goals.',
   expression: 'Try an expression',
   noGoals: 'Goals are tested here once lab.yaml is valid and defines at least one.',
   givenNow: 'currently shown',
@@ -154,7 +136,6 @@ const ko: StudioMessages = {
     proof: '검증 결과',
     preview: '미리 보기',
     tester: '목표와 힌트',
-    proposals: '제안',
     topology: '구성도',
     faults: '장애',
     world: '실습 환경',
@@ -228,7 +209,7 @@ const ko: StudioMessages = {
   binary: '텍스트 파일이 아닙니다. 실습과 함께 그대로 저장됩니다.',
   noText: (file) => `${file}에 쓰는 내용이 여기에 표시됩니다.`,
 
-  firstSteps: 'solution.sh에 풀이 명령을 작성하십시오. 그다음 목표 제안과 검증을 차례로 누르십시오.',
+  firstSteps: 'solution.sh에 풀이를, lab.yaml에 목표를 작성한 뒤 검증을 누르십시오.',
   reviewing: '확인하는 중입니다…',
   noProblems: '발견된 문제가 없습니다. 채점이 맞는지는 검증으로 확인합니다.',
   prove: '검증',
@@ -264,26 +245,9 @@ const ko: StudioMessages = {
   tasks: {
     starting: '시작 환경을 만드는 중입니다…',
     playing: '스크립트를 실행하는 중입니다…',
-    proposing: '풀이를 실행하고 단계를 하나씩 빼 보는 중입니다…',
   },
   startChanged: '실습의 시작 상태가 바뀌었습니다.',
 
-  propose: '목표 제안',
-  noProposals: 'solution.sh를 작성한 뒤 목표 제안을 누르십시오.',
-  nothingChanged:
-    'solution.sh에서 새로 제안할 결과를 찾지 못했습니다. succeeds를 쓰면 명령으로 볼 수 있는 것은 무엇이든 확인할 수 있습니다.',
-  addGoals: (count) => `lab.yaml에 ${count}개 추가`,
-  tolerated: (seen) => `풀이가 다음 약점을 남기므로 학생에게도 허용합니다: ${seen}`,
-  unnoticed: (line, machine) =>
-    `solution.sh의 ${line}번째 줄(${machine})은 어떤 목표에도 필요하지 않습니다. 목표를 추가하거나 줄을 지우십시오.`,
-  unchecked: (line, values) => `solution.sh의 ${line}번째 줄에서 제안된 목표가 직접 확인하지 않는 내용: ${values}`,
-  untested: {
-    'no-promise': (line) =>
-      `solution.sh ${line}번째 줄의 장애는 이 실습에서 보장 조건으로 표현할 수 없어서 테스트하지 않습니다. lab.yaml의 exam에 직접 작성하십시오.`,
-    'not-kept': (line) =>
-      `solution.sh ${line}번째 줄의 장애는 풀이나 올바른 시도가 그 테스트를 통과하지 못해서 테스트하지 않습니다.`,
-  },
-  fixYamlFirst: '지금의 lab.yaml에는 목표를 추가할 수 없습니다. 먼저 문제를 해결하십시오.',
   expression: '표현식 테스트',
   noGoals: 'lab.yaml에 목표가 있고 문제가 없으면 여기에서 목표를 시험합니다.',
   givenNow: '현재 표시 중',

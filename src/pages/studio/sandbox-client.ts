@@ -1,6 +1,5 @@
 import { create } from 'zustand';
 import { textAt } from '../../authoring/lab-yaml';
-import type { Proposed } from '../../authoring/proposals/proposal';
 import type { Mistake } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { engine, launchEngine } from '../shared/state/engine';
@@ -17,7 +16,7 @@ import { startWorker } from './workers';
 
 const DEBOUNCE_MS = 500;
 
-type Task = 'starting' | 'playing' | 'proposing';
+type Task = 'starting' | 'playing';
 
 /** The page's view of the sandbox. */
 interface SandboxState {
@@ -25,14 +24,12 @@ interface SandboxState {
   /** Why the start world could not be built. */
   readonly startError: Mistake | null;
   readonly task: Task | null;
-  readonly proposed: Proposed | null;
 }
 
 const INITIAL_STATE = {
   status: { outdated: false, readable: false },
   startError: null,
   task: null,
-  proposed: null,
 } as const;
 
 export const useSandbox = create<SandboxState>()(() => INITIAL_STATE);
@@ -78,9 +75,6 @@ export const play = (script: string) => enqueue('playing', () => begin(script));
 
 /** Replaces the machines by a copy from the notebook, and records what is typed on them. */
 export const recordIn = (world: World) => enqueue('starting', () => sandbox.recordIn(world));
-
-export const propose = () =>
-  enqueue('proposing', async () => useSandbox.setState({ proposed: await sandbox.propose() }));
 
 /** Connects the shared terminals and topology to the studio's own engine, which saves nothing. */
 export function launchSandbox(): void {

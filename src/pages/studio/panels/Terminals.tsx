@@ -7,9 +7,8 @@ import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
 import { MachineTerminal } from '../../student/dock/MachineTerminal';
 import { useDraft } from '../drafts/draft';
-import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
-import { play, propose, restart, scriptFor, useSandbox } from '../sandbox-client';
+import { play, restart, scriptFor, useSandbox } from '../sandbox-client';
 
 /** The sandbox's terminals and their controls. */
 export const Terminals = () => (
@@ -43,11 +42,6 @@ export function MachineTerminals({ children }: { children: ReactNode }) {
   );
 }
 
-function showProposals(): void {
-  showPanel('proposals');
-  void propose();
-}
-
 function Controls() {
   const t = useMessages(studioMessages);
   const { undo } = useMessages();
@@ -64,9 +58,6 @@ function Controls() {
   ];
   return (
     <div className="pane-head">
-      <button type="button" className="button" disabled={busy} onClick={showProposals}>
-        {t.propose}
-      </button>
       <button type="button" className="button" disabled={busy} onClick={restart}>
         {t.restart}
       </button>

@@ -1,12 +1,7 @@
-import { withIntendedFailure } from '../../../authoring/guess/failing-failover';
 import { SEED, valuesIn } from '../../../authoring/lab-yaml';
 import { DRAFT_ID, gradableLab, setupOnlyLab } from '../../../authoring/partial-lab';
-import type { Proposed } from '../../../authoring/proposals/proposal';
-import { propose } from '../../../authoring/proposals/propose';
-import { recordedFaults } from '../../../authoring/recorded-faults';
 import { atRest } from '../../../authoring/run-step';
 import type { Cluster, Part } from '../../../authoring/scenario/model';
-import { stepsOf } from '../../../authoring/script-text';
 import { realWallClock } from '../../../engine/clock/wall-clock';
 import { Engine, type EngineOptions } from '../../../engine/engine';
 import { EngineHost } from '../../../engine/host';
@@ -195,15 +190,6 @@ export class Sandbox {
   /** The commands that have been recorded so far, as a script. */
   async recorded(): Promise<string> {
     return this.#recorder ? notebookScript((await replay(this.#recorder.start, this.#recorder.steps)).lines) : '';
-  }
-
-  /** Proposes goals for what the solution does and the draft doesn't check yet. */
-  async propose(): Promise<Proposed | null> {
-    if (!this.#start) return null;
-    const { world } = this.#start;
-    const script = filled(this.#files['solution.sh'] ?? '', this.#values);
-    const steps = expandRanges(stepsOf(script), new Set(Object.keys(world.machines)));
-    return propose(withIntendedFailure(this.#files), world, steps, undefined, recordedFaults(script));
   }
 
   async test(expression: string): Promise<Test> {
