@@ -277,7 +277,6 @@ const PROGRESS = {
   commands: { ko: '명령을 실행하는 중', en: 'Playing the commands' },
   goals: { ko: '목표를 찾는 중', en: 'Looking for goals' },
   faults: { ko: '장애를 시험하는 중', en: 'Trying faults' },
-  lines: { ko: '채점되는 줄을 확인하는 중', en: 'Finding the lines that are checked' },
 };
 
 export interface ImportProgress {

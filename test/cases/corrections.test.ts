@@ -8,7 +8,8 @@ import { exerciseWarnings } from '../../src/authoring/explicit/open-questions';
 import { planOf } from '../../src/authoring/explicit/plan';
 import { readExplicit } from '../../src/authoring/explicit/read';
 import { Importer } from '../../src/authoring/import/importer';
-import { tryAttempt } from '../../src/authoring/proposals/try-attempt';
+import { tryAttempt } from './try-attempt';
+import { fieldsOf, goalIds } from '../../src/authoring/lab-yaml';
 import { labCatalogue } from '../../src/cli/labs';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { problemText } from '../../src/lab/format/problem';
@@ -118,14 +119,14 @@ test('an open question is a warning with its line and words, and fails a strict 
 
 test("the author's changes to goals outlast a change of the steps", async () => {
   const { importer, answer } = await opened('a1# hostnamectl set-hostname web\na1# groupadd staff');
-  const [first = '', second = ''] = (await importer.build()).goalsByStep.flat();
+  const [first = '', second = ''] = (await importer.build()).proposals.map(({ key }) => key);
 
   await answer(
     { kind: 'settings', settings: { goals: { [first]: { text: 'Name it well.' }, [second]: null } } },
     { kind: 'add', after: -1, text: 'date', reading: {} },
   );
-  const { files, goalsByStep } = await importer.build();
-  expect(goalsByStep).toEqual([[], [first], []]);
+  const { files } = await importer.build();
+  expect(goalIds(fieldsOf(files['lab.yaml']))).toEqual([first]);
   expect(files['lab.yaml']).toContain('text: Name it well.');
   expect((await checkLab(files, { find, only: ['omission'] })).holds).toBe(true);
 });

@@ -1,11 +1,11 @@
-/** What the notebook marks, on exercises whose misreadings and unchecked lines once had no mark. */
+/** What the plan marks, on exercises whose misreadings once had no mark. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { tryAttempt } from '../../src/authoring/proposals/try-attempt';
+import { tryAttempt } from './try-attempt';
 import { checkLab } from '../../src/lab/prover/check';
 import { listFolder } from '../../tools/folders';
-import { find, markedLines, marksIn, opened } from '../integration/authoring/notebook';
+import { find, marksIn, opened } from '../integration/authoring/notebook';
 
 const FOLDER = 'test/cases/corrections';
 const SLOW = { timeout: 900_000 };
@@ -28,15 +28,10 @@ test('clone-crm.md has marks only on the commands in its sentences that change s
   ]);
 });
 
-test.each([
-  ['worker', ['unchecked: Description=Invoice worker']],
-  ['clone-crm', []],
-])('the corrected %s.md is proved, and passes only its right attempt', SLOW, async (name, lines) => {
-  const notebook = await opened(read(`${name}.corrected.md`));
-  const { importer } = notebook;
+test.each(['worker', 'clone-crm'])('the corrected %s.md is proved, and passes only its right attempt', SLOW, async (name) => {
+  const { importer } = await opened(read(`${name}.corrected.md`));
   const lab = await importer.build();
   expect(lab.problems).toEqual([]);
-  expect.soft(await markedLines(notebook, lab)).toEqual(lines);
 
   const passed: string[] = [];
   for (const attempt of listFolder(FOLDER).filter((each) => each.startsWith(`${name}.`) && each.endsWith('.sh'))) {

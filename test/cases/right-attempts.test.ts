@@ -6,7 +6,7 @@ import { withItems } from '../../src/authoring/lab-yaml';
 import { setupOnlyLab } from '../../src/authoring/partial-lab';
 import { addProposals } from '../../src/authoring/proposals/add-proposals';
 import { propose } from '../../src/authoring/proposals/propose';
-import { tryAttempt } from '../../src/authoring/proposals/try-attempt';
+import { tryAttempt } from './try-attempt';
 import { stepsOf } from '../../src/authoring/script-text';
 import { labCatalogue } from '../../src/cli/labs';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';

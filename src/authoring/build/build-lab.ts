@@ -4,8 +4,6 @@ import type { LabFiles } from '../../lab/format/files';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { deadByName } from '../../lab/prover/dead-services';
 import { exemptionOf } from '../../lab/prover/unchecked';
-import type { ScriptStep } from '../../simulation/scripts/script';
-import type { Translated } from '../../text/translated';
 import { isGuessed } from '../explicit/checksum';
 import { EXERCISE_FILE, type ExplicitExercise, FAILOVER } from '../explicit/model';
 import { stampOf } from '../explicit/open-questions';
@@ -14,7 +12,7 @@ import { fieldsOf, goalIds, withItems, yamlText } from '../lab-yaml';
 import { IMPORT, type ImportProgress } from '../messages';
 import { unique } from '../patterns';
 import { addProposals, idsFor } from '../proposals/add-proposals';
-import type { Proposal, Proposed, Waived } from '../proposals/proposal';
+import type { Proposal, Proposed } from '../proposals/proposal';
 import { propose } from '../proposals/propose';
 import { stepsOf, stepText } from '../script-text';
 import type { Built } from './built-start';
@@ -36,17 +34,10 @@ export interface BuiltLab {
   readonly problems: readonly Problem[];
   /** What the author should know besides. */
   readonly notes: readonly Problem[];
-  /** For each step, the ids of the goals that check it. */
-  readonly goalsByStep: readonly (readonly string[])[];
-  /** For each step, what it sets and no goal checks directly. */
-  readonly uncheckedValues: readonly (Translated | undefined)[];
-  /** The `line` of each is the number of the exercise's step that it comes from. */
-  readonly solution: readonly ScriptStep[];
   /** What doesn't work at the end, by the names that the setting `broken` takes. */
   readonly broken: readonly string[];
-  /** The setting `goals` drops one by its key. */
-  readonly promises: readonly Pick<Proposal, 'key' | 'text'>[];
-  readonly waived: readonly Waived[];
+  /** Also those that the setting `goals` drops. */
+  readonly proposals: readonly Proposal[];
 }
 
 interface BuildOptions {
@@ -170,11 +161,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
       ...orphans.map((goal) => problemIn(file, IMPORT.orphan(goal))),
       ...gradingNotes(file, rehearsal, reported),
     ],
-    goalsByStep: steps.map(({ index }) => ids.flatMap(([each, goal]) => (checks(each, index + 1) ? goal : []))),
-    uncheckedValues: steps.map(({ index }) => proposed.unchecked.find(({ line }) => line === index + 1)?.values),
-    solution: numbered,
     broken: unique(broken.map(({ name }) => name)),
-    promises: proposals.flatMap(({ key, text, promise }) => (promise ? { key, text } : [])),
-    waived: proposed.waived,
+    proposals: proposed.proposals,
   };
 }

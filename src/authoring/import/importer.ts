@@ -5,7 +5,6 @@ import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import { type BuiltLab, buildLab } from '../build/build-lab';
 import { type Built, builtStart } from '../build/built-start';
-import { type MarkedLines, markLines } from '../build/line-marks';
 import { Player, type PlayOptions } from '../build/player';
 import { reversalsIn } from '../build/reversals';
 import type { StepResult } from '../build/run';
@@ -99,12 +98,6 @@ export class Importer {
     const built = await buildLab(markdown, { ...stage, id: this.options.id, file, onProgress });
     const leftOut = unused.length > 0 ? [problemIn(file, IMPORT.frontMatter(unused.join(', ')))] : [];
     return { ...built, notes: [...built.notes, ...leftOut], world: settings.world, assumptions, renamed };
-  }
-
-  /** Finds the unchecked lines of files and sessions, for the lab of the exercise that was played last. */
-  markLines(lab: Pick<BuiltLab, 'files' | 'solution'>): AsyncGenerator<MarkedLines> {
-    const { played, stage } = this.#played;
-    return markLines(readExplicit(played.markdown).steps, lab, (index) => stage.player.worldBefore(index));
   }
 
   /** Finds, for a line of a step in the explicit Markdown, the line of the text that was played last. */

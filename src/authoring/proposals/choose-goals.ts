@@ -19,7 +19,7 @@ import { exclusionEffects } from './exclusion-effects';
 import { failoverEffects, triesFailover } from './failover-effects';
 import { firewallEffects } from './firewall-effects';
 import { type ChosenGoal, goalOf } from './goal-of';
-import { hereDocumentOf, innerLines, opensCrm, withoutLine } from './inner-lines';
+import { withoutEachStatement } from './crm-session';
 import { machineEffects } from './machine-effects';
 import { mountEffects } from './mount-effects';
 import { keyOf, Observer } from './observer';
@@ -137,10 +137,8 @@ export class GoalChooser {
     for (const { omitted, rest, excuse } of commandOmissions(this.steps, at, states))
       if (!(await excuse()) && !(await cover(rest))) unnoticed.push(omitted);
 
-    const { command } = whole.omitted;
-    const typed = opensCrm(command) ? hereDocumentOf(command) : [];
-    for (const line of innerLines(typed, true))
-      await cover([{ ...whole.omitted, command: withoutLine(command, typed, line) }, ...whole.rest]);
+    for (const command of withoutEachStatement(whole.omitted.command))
+      await cover([{ ...whole.omitted, command }, ...whole.rest]);
 
     return unnoticed;
   }

@@ -7,7 +7,7 @@ import { commonFaults, type PlannedFault, withServiceOnEachRival } from './commo
 import { isBuild } from './edit';
 import { faultRow } from './fault-row';
 import { HEADLINES, type WorkMessages, workMessages } from './messages';
-import type { Comparison, ComparisonProgress, Row, Scenario } from './model';
+import type { Comparison, ComparisonProgress, Row, RowPicture, Scenario } from './model';
 import { ownFault } from './own-faults';
 import { restRow } from './rest-row';
 import { setUpRow } from './set-up-row';
@@ -105,4 +105,12 @@ export async function compareScenario(
     if (!(error instanceof LineError)) throw error;
     return { rows: [], differs: 'nothing', headline: HEADLINES.unplayable, problems: [error.problem] };
   }
+}
+
+/** Plays only the first common fault of one kind. Undefined if the cluster has none. */
+export async function commonRow(scenario: Scenario, picture: RowPicture): Promise<Row | undefined> {
+  const subject = await subjectOf(await repairOf(scenario));
+  const fault = commonFaults(subject.repaired, subject.services, '').find((each) => each.picture === picture);
+
+  return fault && remembered(subject, JSON.stringify(fault), () => faultRow(fault, subject));
 }

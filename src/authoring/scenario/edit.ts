@@ -1,5 +1,6 @@
 /** The changes that the author makes to a scenario. None of them runs the simulator. */
 import { entryOf } from '../../kernel/records';
+import type { LabFiles } from '../../lab/format/files';
 import type { Cluster, OwnCheck, Row, Scenario } from './model';
 import { testsText } from './tests-text';
 import { hasCue } from './ticket-cues';
@@ -30,6 +31,13 @@ export const newScenario = (id: string, cluster: Cluster): Scenario => ({
   choices: {},
   tests: '',
   tickets: {},
+});
+
+/** A lab that was built from an exercise, so that it can be watched and proved. */
+export const scenarioOfBuilt = (files: LabFiles): Scenario => ({
+  ...newScenario('', { world: '', machines: [] }),
+  repair: files['solution.sh'] ?? '',
+  files,
 });
 
 const defaultsOf = ({ tickets }: Scenario, { demands }: Row) =>

@@ -1,7 +1,7 @@
 /** Grades a world with a scenario's tests, as a student's is graded. */
 import type { Lab } from '../../lab/format/model';
 import { readLab } from '../../lab/format/read-lab';
-import { grade } from '../../lab/grading/goals';
+import { grade, newlyReached } from '../../lab/grading/goals';
 import { settle } from '../../lab/grading/settle';
 import { failedTrial } from '../../lab/prover/play';
 import { rememberStart } from '../../lab/worlds/starts';
@@ -13,16 +13,19 @@ import type { Scenario } from './model';
 
 /** `start` is the broken cluster, which the lab then needn't build again. Throws LabError. */
 export function labOf(scenario: Scenario, start: World): Lab {
-  const lab = readLab(null, filesOf(scenario));
+  const lab = readLab(null, scenario.files ?? filesOf(scenario));
   rememberStart(lab, start);
   return lab;
 }
 
-/** The first goal or trial that the world fails; null if it passes the lab. */
-export async function failureIn(lab: Lab, world: World): Promise<Translated | null> {
+/** The first goal or trial that the world fails; null if it passes the lab. A latched goal may be met `earlier`. */
+export async function failureIn(lab: Lab, world: World, earlier: readonly World[] = []): Promise<Translated | null> {
   try {
+    const reached: string[] = [];
+    for (const moment of earlier) reached.push(...(await newlyReached(lab, moment)));
+
     const settled = await settle(lab, world);
-    const unmet = (await grade(lab, settled)).find(({ verdict }) => verdict !== 'met');
+    const unmet = (await grade(lab, settled)).find(({ goal, verdict }) => verdict !== 'met' && !reached.includes(goal));
     const goal = lab.goals.find(({ id }) => id === unmet?.goal);
     if (unmet && goal) return joined(goal.text, unmet.reason);
 

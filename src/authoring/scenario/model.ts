@@ -1,5 +1,6 @@
 /** A failure scenario, and what is found out about it. Everything here is plain data, which workers can send. */
 import type { Fault } from '../../faults/fault';
+import type { LabFiles } from '../../lab/format/files';
 import type { ActionFile, CheckFile, LabFile } from '../../lab/format/schema';
 import type { Language, Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
@@ -47,6 +48,8 @@ export interface Scenario {
   /** The part of `lab.yaml` that grades. It is empty until the clusters have been compared. */
   readonly tests: string;
   readonly tickets: Readonly<Partial<Record<Language, Ticket>>>;
+  /** An exercise brings its lab, which then stands for the cluster, the tests and the tickets. */
+  readonly files?: LabFiles;
 }
 
 /** The two parts that are recorded. */

@@ -9,7 +9,7 @@ import { stepText } from '../script-text';
 import { failureIn, labOf } from './grading';
 import type { ProofProgress, Scenario, ScenarioProof } from './model';
 import { subjectOf } from './subject';
-import { endOf, variantsOf } from './variants';
+import { playVariant, variantsOf } from './variants';
 import { LineError, repairOf } from './worlds';
 
 type Tell = (progress: ProofProgress) => unknown;
@@ -32,7 +32,7 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
   const startFails = (await failureIn(lab, start)) !== null;
 
   await tell({ done: 1, of });
-  const failure = await failureIn(lab, repair.end);
+  const failure = await failureIn(lab, repair.end, repair.states);
   const repairPasses = failure === null;
   let proof = { ...unproved(failure ? [failure] : []), holds: startFails && repairPasses, startFails, repairPasses };
   if (!proof.holds) return proof;
@@ -45,10 +45,10 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
     if (proof.loose.some((each) => each.line === line && !each.instead)) continue;
 
     // An option that only spells out its default is no part of the repair.
-    const end = await endOf(repair, variant);
+    const { states, end } = await playVariant(repair, variant);
     if (variant.dropsOption && changedEffect(repair.end, end) === undefined) continue;
 
-    const passes = (await failureIn(lab, end)) === null;
+    const passes = (await failureIn(lab, end, states)) === null;
     const loose = passes ? [{ line, ...(variant.instead && { instead: stepText(variant.instead) }) }] : [];
     proof = { ...proof, loose: [...proof.loose, ...loose], tried: proof.tried + 1 };
   }

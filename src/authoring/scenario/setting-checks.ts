@@ -48,7 +48,7 @@ function quorumOption(alike: readonly Change[]): SettingChecks | undefined {
   };
 }
 
-/** The notebook's wording refers to a task that gives the line, which a ticket doesn't. */
+/** An exercise's wording refers to a task that gives the line, which a ticket doesn't. */
 function lineText(alike: readonly Change[]): Translated | undefined {
   const [{ key, value }] = alike as [Change];
   const [, path, line] = /^file (\S+) line (.*)/.exec(key) ?? [];

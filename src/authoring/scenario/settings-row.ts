@@ -16,7 +16,7 @@ import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
 import { bySetting, distinct, settingChecks } from './setting-checks';
 import type { Subject } from './subject';
-import { endOf, variantsOf } from './variants';
+import { playVariant, variantsOf } from './variants';
 import { worldOf } from './worlds';
 
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
@@ -44,7 +44,7 @@ async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: r
     const open = changes.filter((change) => !found.has(change) && !(variant.dropsOption && DETAIL.test(change.key)));
     if (open.length === 0) continue;
 
-    const end = await endOf(subject.repair, variant);
+    const { end } = await playVariant(subject.repair, variant);
     const undone = open.filter(({ subject, key }) => valueIn(end, subject, key) === valueIn(start, subject, key));
     if (undone.length > 0 && !(await failureIn(lab, end))) for (const change of undone) found.add(change);
   }

@@ -3,8 +3,7 @@ import { harmfulEdits } from '../../lab/prover/mutants/harms';
 import { droppedOptions } from '../../lab/prover/mutants/options';
 import { commandOmissions } from '../../lab/prover/omissions/omission';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
-import type { World } from '../../world/world';
-import { attemptOf } from '../proposals/attempt';
+import { type Attempt, attemptOf } from '../proposals/attempt';
 import type { Repair } from './worlds';
 
 export interface Variant {
@@ -54,8 +53,7 @@ export function variantsOf({ steps, states }: Repair, nodes: readonly string[]):
   ].slice(0, VARIANTS_MAX);
 }
 
-/** The world at rest after a variant. */
-export async function endOf({ steps, states }: Repair, { at, instead }: Variant): Promise<World> {
+export function playVariant({ steps, states }: Repair, { at, instead }: Variant): Promise<Attempt> {
   const rest = [...(instead ? [instead] : []), ...steps.slice(at + 1)];
-  return (await attemptOf(states.slice(0, at + 1), rest)).end;
+  return attemptOf(states.slice(0, at + 1), rest);
 }

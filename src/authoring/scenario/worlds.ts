@@ -32,7 +32,7 @@ const startIn = memoize((setup: string) => {
 }, WORLDS_KEPT);
 
 async function startOf(scenario: Scenario): Promise<World> {
-  const files = filesOf(scenario);
+  const files = scenario.files ?? filesOf(scenario);
   try {
     return await startIn(JSON.stringify(setupOnlyLab(files)));
   } catch (error) {

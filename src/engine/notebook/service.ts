@@ -1,14 +1,10 @@
 import { labs, read } from 'virtual:labs';
-import type { BuiltLab } from '../../authoring/build/build-lab';
-import type { LineMarks } from '../../authoring/build/line-marks';
 import type { StepResult } from '../../authoring/build/run';
 import { EXERCISE_FILE } from '../../authoring/explicit/model';
 import { Importer, type ImporterOptions } from '../../authoring/import/importer';
 import { progressText } from '../../authoring/messages';
-import { tryAttempt } from '../../authoring/proposals/try-attempt';
 import { entryOf } from '../../kernel/records';
 import { Catalogue } from '../../lab/catalogue';
-import type { LabFiles } from '../../lab/format/files';
 import { normalizePath, readFileIfThere } from '../../machine/files';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
@@ -21,12 +17,6 @@ export type PlayNews =
   | { readonly markdown: string }
   | { readonly progress: Translated }
   | { readonly index: number; readonly result: StepResult };
-
-interface LineNews {
-  readonly lineMarks: readonly LineMarks[];
-  /** Null after the last line. */
-  readonly progress: Translated | null;
-}
 
 const builtIn = new Catalogue({ labs, read });
 
@@ -65,14 +55,6 @@ export class NotebookService {
     });
   }
 
-  /** For the lab that was built last. The first news comes before any line is tried. */
-  markLines(subject: Subject, lab: Pick<BuiltLab, 'files' | 'solution'>, tell: (news: LineNews) => void) {
-    return this.#inTurn(subject, async (importer) => {
-      for await (const { marks, done, of } of importer.markLines(lab))
-        tell({ lineMarks: marks, progress: done < of ? progressText({ stage: 'lines', done, of }) : null });
-    });
-  }
-
   /** The machines just before a step, outside any lab. */
   worldBefore(subject: Subject, text: string, step: number) {
     return this.#inTurn(subject, async (importer): Promise<World> => {
@@ -88,10 +70,6 @@ export class NotebookService {
       const machine = entryOf(importer.worldBefore(step).machines, name);
       return machine && readFileIfThere(machine, normalizePath(path, '/root'));
     });
-  }
-
-  tryAttempt(subject: Subject, files: LabFiles, script: string) {
-    return this.#inTurn(subject, (importer) => tryAttempt(files, importer.worldBefore(0), script));
   }
 
   #inTurn<Value>(subject: Subject, work: (importer: Importer) => Promise<Value>) {

@@ -9,14 +9,10 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { Clock } from './Clock';
 import { closeDraft, useDraft } from './drafts/draft';
-import { canSaveFolder, saveExercise, saveFolder, saveStudentZip, saveZip } from './drafts/saving';
+import { canSaveFolder, saveFolder, saveStudentZip, saveZip } from './drafts/saving';
 import { showFaults } from './layout';
 import { studioMessages } from './messages';
-import { useDraftSession } from './notebook/draft-session';
-import { exerciseMessages } from './notebook/messages';
-import { NotebookView } from './notebook/NotebookView';
-import { awaitReadyLab } from './notebook/readiness';
-import { ViewSwitch } from './notebook/ViewSwitch';
+import { requireReadyLab } from './exercise/readiness';
 import { showErrorNotice, showNotice, useNotice } from './notices';
 import { LinkDialog } from './panels/LinkDialog';
 import { StartPage } from './panels/StartPage';
@@ -60,7 +56,6 @@ export function Studio() {
 }
 
 function DraftView() {
-  const { session } = useDraftSession();
   const view = useDraft((draft) => draft.view);
   const opening = useDraft((draft) => draft.generation);
   if (view === 'steps')
@@ -70,15 +65,12 @@ function DraftView() {
       </Suspense>
     );
 
-  return session && view !== 'files' ? <NotebookView key={opening} session={session} /> : <Workspace />;
+  return <Workspace />;
 }
 
 function DraftTools() {
   const t = useMessages(studioMessages);
-  const { asMarkdown } = useMessages(exerciseMessages);
-  const { session } = useDraftSession();
   const showsFiles = useDraft(({ view }) => view === 'files');
-  const showsSteps = useDraft(({ view }) => view === 'steps');
   const saving = useDraft((draft) => draft.saving);
   const [linking, setLinking] = useState(false);
   useEffect(() => {
@@ -94,15 +86,14 @@ function DraftTools() {
     },
     { label: t.asZip, run: () => saveZip().catch(showErrorNotice), note: canSaveFolder ? undefined : 'Ctrl S' },
     { label: t.asStudentZip, run: () => saveStudentZip().catch(showErrorNotice) },
-    { label: t.asLink, run: () => awaitReadyLab().then(setLinking) },
-    ...(session ? [{ label: asMarkdown, run: saveExercise, note: '.md' }] : []),
+    { label: t.asLink, run: () => setLinking(requireReadyLab()) },
   ];
   return (
     <>
       <button type="button" className="bar-button" onClick={() => void closeDraft()}>
         {t.newOrOpen}
       </button>
-      {!showsSteps && (
+      {showsFiles && (
         <>
           <MenuButton label={t.save} items={saveOptions} />
           <button type="button" className="button primary" title="Ctrl+Enter" onClick={startProof}>
@@ -120,7 +111,6 @@ function DraftTools() {
       <span className="bar-space" />
       {showsFiles && <Clock />}
       {showsFiles && <FaultMenu open={showFaults} />}
-      {session && <ViewSwitch />}
       <StepsSwitch />
       {linking && <LinkDialog close={() => setLinking(false)} />}
     </>

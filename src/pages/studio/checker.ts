@@ -1,4 +1,4 @@
-import type { ComparisonProgress, ProofProgress, Row, Scenario, Side } from '../../authoring/scenario/model';
+import type { ComparisonProgress, ProofProgress, Row, RowPicture, Scenario, Side } from '../../authoring/scenario/model';
 import { findsSlip } from '../../explain/slip/in-script';
 import type { LabFiles } from '../../lab/format/files';
 import { problemsOf } from '../../lab/format/read-lab';
@@ -23,6 +23,8 @@ export const checker = {
   },
   compareScenario: async (scenario: Scenario, tell: (progress: ComparisonProgress) => void) =>
     (await import('../../authoring/scenario/compare')).compareScenario(scenario, tell),
+  commonRow: async (scenario: Scenario, picture: RowPicture) =>
+    (await import('../../authoring/scenario/compare')).commonRow(scenario, picture),
   proveScenario: async (scenario: Scenario, tell: (progress: ProofProgress) => void) =>
     (await import('../../authoring/scenario/prove')).proveScenario(scenario, tell),
   ownCluster: async () => (await import('./own-cluster')).ownCluster(),

@@ -15,7 +15,7 @@ import { ClosedDuringExam } from '../shared/ui/ClosedDuringExam';
 import { checkOnEdit } from './checks';
 import { keepUnsavedChanges, useDraft } from './drafts/draft';
 import { importDraft, openFromUrl } from './drafts/sources';
-import { followDraft } from './notebook/draft-session';
+import { followDraft } from './exercise/draft-session';
 import { Studio } from './Studio';
 import { loadManual } from './StudioManual';
 import { launchSandbox } from './sandbox-client';

@@ -73,7 +73,7 @@ export const restart = () => enqueue('starting', () => begin(null));
 
 export const play = (script: string) => enqueue('playing', () => begin(script));
 
-/** Replaces the machines by a copy from the notebook, and records what is typed on them. */
+/** Replaces the machines by a copy from an exercise, and records what is typed on them. */
 export const recordIn = (world: World) => enqueue('starting', () => sandbox.recordIn(world));
 
 /** Connects the shared terminals and topology to the studio's own engine, which saves nothing. */
@@ -100,7 +100,7 @@ export function launchSandbox(): void {
   engine().begin();
   let wasHidden = false;
   onDraftChange(DEBOUNCE_MS, (files, isNewDraft) => {
-    // The notebook and a scenario bring their own machines.
+    // The six steps bring their own machines.
     const startsAfresh = isNewDraft || wasHidden;
     wasHidden = useDraft.getState().view !== 'files';
     if (wasHidden) return;

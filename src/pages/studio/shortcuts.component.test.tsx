@@ -5,8 +5,7 @@ import { handleShortcut } from './shortcuts';
 vi.mock('../shared/state/engine');
 vi.mock('./checks', () => ({}));
 vi.mock('./layout', () => ({}));
-vi.mock('./notebook/draft-session', () => ({}));
-vi.mock('./notebook/readiness', () => ({ awaitReadyLab: async () => false }));
+vi.mock('./exercise/readiness', () => ({ requireReadyLab: () => false }));
 
 test.each([
   ['#draft=a1', true],

@@ -5,19 +5,13 @@ import { prove } from './checks';
 import { useDraft } from './drafts/draft';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
 import { showPanel } from './layout';
-import { showNotebook } from './notebook/draft-session';
-import { showDrawer } from './notebook/drawer-state';
-import { awaitReadyLab } from './notebook/readiness';
+import { requireReadyLab } from './exercise/readiness';
 import { showErrorNotice } from './notices';
 
-export async function startProof(): Promise<void> {
-  if (!(await awaitReadyLab())) return;
+export function startProof(): void {
+  if (!requireReadyLab()) return;
 
   showPanel('proof');
-  if (useDraft.getState().view !== 'files') {
-    showNotebook();
-    showDrawer({ kind: 'proof' });
-  }
   void prove();
 }
 

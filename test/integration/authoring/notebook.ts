@@ -1,6 +1,4 @@
-/** Opens an exercise as the notebook does, and lists its marks. */
-import type { BuiltLab } from '../../../src/authoring/build/build-lab';
-import type { LineMarks } from '../../../src/authoring/build/line-marks';
+/** Opens an exercise as the studio does, and lists its marks. */
 import { planOf } from '../../../src/authoring/explicit/plan';
 import { planMarks } from '../../../src/authoring/explicit/plan-marks';
 import { readExplicit } from '../../../src/authoring/explicit/read';
@@ -27,19 +25,4 @@ export async function marksIn(text: string): Promise<string[]> {
       return marks.map((mark) => `${mark}: ${reading.file ?? text}`);
     }),
   ]);
-}
-
-export async function markedLines(
-  { importer, exercise }: Awaited<ReturnType<typeof opened>>,
-  lab: Pick<BuiltLab, 'files' | 'solution'>,
-): Promise<string[]> {
-  let last: readonly LineMarks[] = [];
-  for await (const { marks } of importer.markLines(lab)) last = marks;
-
-  return exercise.steps.flatMap(({ index, text, input }) =>
-    [...text.split('\n'), ...input].flatMap((line, at) => {
-      const mark = last[index]?.get(at);
-      return mark ? `${mark}: ${line}` : [];
-    }),
-  );
 }

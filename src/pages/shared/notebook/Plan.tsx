@@ -1,4 +1,4 @@
-import { type ReactNode, useRef } from 'react';
+import { useRef } from 'react';
 import { planOf } from '../../../authoring/explicit/plan';
 import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from './context';
@@ -17,8 +17,8 @@ export function focusPlan(): void {
   plan?.querySelector('summary')?.focus();
 }
 
-/** Sets what the text says beside what is done for it. Any guess may be wrong, so none is left out. `goals` are confirmed with it. */
-export function Plan({ goals }: { goals?: ReactNode }) {
+/** Sets what the text says beside what is done for it. Any guess may be wrong, so none is left out. */
+export function Plan() {
   const t = useMessages(notebookMessages);
   const { session } = useNotebookHost();
   const exercise = useNotebook((state) => state.exercise);
@@ -31,7 +31,7 @@ export function Plan({ goals }: { goals?: ReactNode }) {
   const isPending = needsConfirmation(exercise);
   const undecided = exercise.steps.find(({ reading }) => reading.doubts.includes('write'));
   const isPlayed = stage !== 'playing' && played === exercise.steps.length;
-  const isReady = (goals ? stage === 'done' : isPlayed) && !undecided;
+  const isReady = isPlayed && !undecided;
 
   const confirm = () => {
     session.correct({ kind: 'confirmPlan' });
@@ -49,13 +49,12 @@ export function Plan({ goals }: { goals?: ReactNode }) {
           <PlanParagraph key={at} item={item} isGap={gaps.includes(item.line)} />
         ))}
       </ol>
-      {isPending && goals && <div className={`${shared.summary} ${styles.goals}`}>{goals}</div>}
       {isPending && (
         <div className={`${shared.buttons} ${styles.end}`}>
           <button type="button" className="button primary" disabled={!isReady} onClick={confirm}>
-            {goals ? t.plan.confirmWithGoals : t.plan.confirm}
+            {t.plan.confirm}
           </button>
-          {undecided ? t.plan.undecided(undecided.index + 1) : stage !== 'done' && t.stages[stage]}
+          {undecided ? t.plan.undecided(undecided.index + 1) : (stage === 'playing' || stage === 'stopped') && t.stages[stage]}
           {stage === 'stopped' && (
             <button type="button" className="button" onClick={() => session.resume()}>
               {t.resume}

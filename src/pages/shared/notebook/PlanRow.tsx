@@ -3,7 +3,6 @@ import { type ExerciseStep, type Reading, WRITE_MODES } from '../../../authoring
 import { useMessages } from '../../messages';
 import { Choice } from './Choice';
 import { useNotebook, useNotebookHost } from './context';
-import { previewOf } from './line-preview';
 import { MachineChoice } from './MachineChoice';
 import { notebookMessages } from './messages';
 import { WrittenOutput } from './Output';
@@ -11,10 +10,10 @@ import styles from './Plan.module.css';
 import type { Row } from './plan-rows';
 import { actionsFor, isPlayable, lacksEdit } from './readings';
 import { type FormKind, StepForm } from './StepForm';
-import { StepLines } from './StepLines';
 import { StepLink } from './StepLink';
-import { useLineMarks } from './use-line-marks';
 import { usePlanMarks } from './use-plan-marks';
+
+const PREVIEW_LINES = 3;
 
 /** Some steps with one reading, each part of which changes with one click. */
 export function PlanRow({ steps }: { steps: Row }) {
@@ -112,14 +111,11 @@ function PlanStep({ step }: { step: ExerciseStep }) {
   const undone = useNotebook(({ results, exercise }) =>
     exercise?.settings.unconfirmed ? results[step.index]?.undoes : undefined,
   );
-  const marks = useLineMarks(step.index);
   const { file, user, orRoot, doubts } = step.reading;
 
-  const lines = [...step.text.split('\n'), ...step.input].map((text, at) => ({ text, mark: marks?.get(at) }));
-  const untried = lines.filter(({ mark }) => mark === 'untried').length;
-
   // A command's first line is in its link.
-  const preview = previewOf(lines.slice(file ? 0 : 1));
+  const lines = [...step.text.split('\n'), ...step.input].slice(file ? 0 : 1);
+  const preview = lines.length > PREVIEW_LINES + 1 ? [...lines.slice(0, PREVIEW_LINES), '…'] : lines;
 
   return (
     <div className={styles.command} data-failed={error !== undefined}>
@@ -127,10 +123,9 @@ function PlanStep({ step }: { step: ExerciseStep }) {
       <StepLink step={step} />
       {preview.length > 0 && (
         <pre>
-          <StepLines lines={preview} />
+          {preview.join('\n')}
         </pre>
       )}
-      {untried > 0 && <p>{t.plan.untried(untried)}</p>}
       {user && <p>{`${t.user}: ${orRoot ? t.orRoot(user) : user}`}</p>}
       {undone !== undefined && <p className={styles.undoes}>{t.plan.undoes(undone + 1)}</p>}
       {error && <p>{`${t.states.failed}: ${error}`}</p>}

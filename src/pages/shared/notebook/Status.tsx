@@ -6,10 +6,10 @@ import styles from './notebook.module.css';
 import { focusPlan } from './Plan';
 import { needsConfirmation } from './plan-rows';
 import { StepLink } from './StepLink';
-import { failedSteps, isTryingLines } from './session';
+import { failedSteps } from './session';
 
 /** What is running, what failed, and what the author is still asked. */
-export function Status() {
+export function Status({ showPlan = focusPlan }: { showPlan?: () => void }) {
   const t = useMessages(notebookMessages);
   const translate = useTranslate();
   const { session } = useNotebookHost();
@@ -18,7 +18,6 @@ export function Status() {
 
   const failed = failedSteps(state);
   const isBusy = stage === 'playing' || stage === 'building';
-  const isTrying = isTryingLines(state);
   const outcome = failed.length > 0 ? t.failures(failed.length) : t.noFailure;
 
   return (
@@ -35,18 +34,13 @@ export function Status() {
             {isBusy ? t.stop : t.resume}
           </button>
         )}
-        {isTrying && (
-          <button type="button" className="quiet-button" onClick={() => session.stopTryingLines()}>
-            {t.stop}
-          </button>
-        )}
       </header>
       <p role="status" data-stage={stage}>
         {stage === 'done' ? outcome : t.stages[stage]}
       </p>
       <p className={styles.progress}>
-        {(isBusy || isTrying) && <span className="spinner" />}
-        {(isBusy || isTrying) && progress && translate(progress)}
+        {isBusy && <span className="spinner" />}
+        {isBusy && progress && translate(progress)}
       </p>
       <div role="alert">
         <Notes notes={problems} areErrors />
@@ -58,7 +52,7 @@ export function Status() {
         </div>
       )}
       {needsConfirmation(exercise) && (
-        <button type="button" className="button" onClick={focusPlan}>
+        <button type="button" className="button" onClick={showPlan}>
           {t.plan.review}
         </button>
       )}

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import type { ExerciseStep } from '../../../authoring/explicit/model';
 import { useMessages } from '../../messages';
 import { InlineCode } from '../ui/InlineCode';
@@ -10,26 +10,21 @@ import { Placeholders } from './Placeholders';
 import { ReadingControls } from './ReadingControls';
 import { lacksEdit } from './readings';
 import { type FormKind, StepForm } from './StepForm';
-import { StepLines } from './StepLines';
 import { focusStep, stepId } from './StepLink';
 import { StepMenu } from './StepMenu';
 import { StepQuestions } from './StepQuestions';
-import { useLineMarks } from './use-line-marks';
 import { usePlanMarks } from './use-plan-marks';
 
-export function Step({ step, children }: { step: ExerciseStep; children?: ReactNode }) {
+export function Step({ step }: { step: ExerciseStep }) {
   const t = useMessages(notebookMessages);
   const { openTerminal } = useNotebookHost();
   const { index, text, input, reading, form } = step;
   const result = useNotebook(({ results }) => results[index]);
   const isCurrent = useNotebook(({ played }) => index < played);
-  const lineMarks = useLineMarks(index);
   const marks = usePlanMarks().steps[index] ?? [];
   const [openForm, setOpenForm] = useState<FormKind | null>(null);
 
   const state = (isCurrent && result?.state) || 'waiting';
-  const lines = text.split('\n').map((line, at) => ({ text: line, mark: lineMarks?.get(at) }));
-  const typed = input.map((line, at) => ({ text: `↳ ${line}`, mark: lineMarks?.get(lines.length + at) }));
   const asks =
     marks.length > 0 || reading.doubts.includes('write') || (form === 'sentence' && reading.doubts.length > 0);
   const repair = lacksEdit(step, result) ? 'change' : 'edit';
@@ -61,12 +56,12 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
           </q>
         ) : (
           <pre>
-            <StepLines lines={lines} />
+            {text}
           </pre>
         )}
         {input.length > 0 && (
           <pre className={styles.input}>
-            <StepLines lines={typed} />
+            {input.map((line) => `↳ ${line}`).join('\n')}
           </pre>
         )}
         {result && <Output result={result} />}
@@ -88,7 +83,6 @@ export function Step({ step, children }: { step: ExerciseStep; children?: ReactN
       </div>
       <div className={styles.margin}>
         {form !== 'sentence' && <ReadingControls step={step} />}
-        {form !== 'sentence' && children}
       </div>
       <StepMenu step={step} openForm={setOpenForm} />
       {openForm ? (

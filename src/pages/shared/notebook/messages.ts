@@ -23,8 +23,6 @@ const en = {
   output: (machines: string, lines: number) => `Output on ${machines}${lines > 1 ? ` (${lines} lines)` : ''}`,
   writtenOutput: 'Output that the text shows',
   unwritten: 'These lines found no place in the file, and were not written:',
-  notChecked: 'Not checked',
-  notTried: 'Not tried',
   task: 'Task',
   hidden: 'Not in the students’ text',
 
@@ -56,15 +54,10 @@ const en = {
     onlyLooks: 'Changes nothing',
     undoes: (number: number) => `This undoes or replaces a change of step ${number}. Must every student do it?`,
     optional: 'If it runs, every student must do it. Is it optional?',
-    untried: (count: number) =>
-      count === 1
-        ? '1 line has not been tried, so it may not be checked.'
-        : `${count} lines have not been tried, so they may not be checked.`,
     add: 'Add a step',
     split: 'One by one',
     undecided: (number: number) => `First choose how step ${number} writes its file.`,
     confirm: 'Confirm the plan',
-    confirmWithGoals: 'Confirm the plan and goals',
     review: 'Check the plan',
   },
   ask: {
@@ -136,8 +129,6 @@ const ko: typeof en = {
   output: (machines, lines) => `${machines}의 출력${lines > 1 ? ` (${lines}줄)` : ''}`,
   writtenOutput: '문서에 적힌 출력',
   unwritten: '다음 줄은 파일에서 들어갈 위치를 찾지 못해 쓰지 않았습니다.',
-  notChecked: '채점하지 않음',
-  notTried: '채점 여부 미확인',
   task: '과제',
   hidden: '학생용 본문에는 없음',
 
@@ -169,12 +160,10 @@ const ko: typeof en = {
     onlyLooks: '바뀌는 것 없음',
     undoes: (number) => `${number}단계의 변경을 되돌리거나 덮어씁니다. 모든 학생이 해야 하는 작업입니까?`,
     optional: '실행하면 모든 학생이 해야 합니다. 선택 사항입니까?',
-    untried: (count) => `${count}개 줄은 채점되는지 확인하지 않았습니다.`,
     add: '단계 추가',
     split: '하나씩 지정',
     undecided: (number) => `먼저 ${number}단계의 파일 쓰기 방식을 선택하십시오.`,
     confirm: '계획 확정',
-    confirmWithGoals: '계획과 목표 확정',
     review: '실행 계획 검토',
   },
   ask: {

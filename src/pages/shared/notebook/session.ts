@@ -1,13 +1,11 @@
 import { createStore } from 'zustand';
 import type { BuiltLab } from '../../../authoring/build/build-lab';
-import type { LineMarks } from '../../../authoring/build/line-marks';
 import type { StepResult } from '../../../authoring/build/run';
 import { corrected } from '../../../authoring/explicit/correct';
 import type { Correction, ExerciseStep, ExplicitExercise } from '../../../authoring/explicit/model';
 import { readExplicit } from '../../../authoring/explicit/read';
 import type { NotebookService, PlayNews, Subject } from '../../../engine/notebook/service';
 import type { Connection } from '../../../engine/rpc';
-import type { LabFiles } from '../../../lab/format/files';
 import type { Problem } from '../../../lab/format/problem';
 import type { Translated } from '../../../text/translated';
 
@@ -31,23 +29,17 @@ export interface NotebookState {
   readonly problems: readonly Problem[];
   /** It is that of an earlier text, unless the stage is `done`. */
   readonly lab: BuiltLab | null;
-  /** By step. They belong to `lab`, and are still filled in once the stage is `done`. */
-  readonly lineMarks: readonly LineMarks[];
   readonly earlierTexts: readonly string[];
 }
 
 interface Options extends Subject {
   readonly connect: () => Connection<NotebookService>;
   readonly onError: (error: unknown) => void;
-  /** Returns the lab to show. */
-  readonly onBuilt?: (lab: BuiltLab, signal: AbortSignal) => Promise<BuiltLab>;
+  readonly onBuilt?: (lab: BuiltLab) => void;
 }
 
 export const failedSteps = ({ exercise, results, played }: NotebookState): ExerciseStep[] =>
   exercise?.steps.filter(({ index }) => index < played && results[index]?.state === 'failed') ?? [];
-
-/** The lab is ready meanwhile, so nothing waits for this. */
-export const isTryingLines = ({ stage, progress }: NotebookState): boolean => stage === 'done' && progress !== null;
 
 /**
  * An exercise that is being corrected. Its Markdown is the only input. One worker plays it and keeps the forks. Another
@@ -65,7 +57,6 @@ export class NotebookSession {
     assumptions: [],
     problems: [],
     lab: null,
-    lineMarks: [],
     earlierTexts: [],
   }));
 
@@ -100,10 +91,6 @@ export class NotebookSession {
   async fileBefore(step: number, machine: string, path: string): Promise<string | undefined> {
     const answer = await this.#playerCalls.fileBefore(this.subject, step, machine, path).catch(this.#options.onError);
     return answer && 'value' in answer ? answer.value : undefined;
-  }
-
-  tryAttempt(files: LabFiles, script: string) {
-    return this.#playerCalls.tryAttempt(this.subject, files, script);
   }
 
   /** Takes any text. What it doesn't state is guessed. */
@@ -150,12 +137,6 @@ export class NotebookSession {
     this.store.setState({ stage: 'stopped', progress: null });
   }
 
-  /** Keeps the lab. The remaining lines stay marked as untried. */
-  stopTryingLines(): void {
-    this.#endBuilder();
-    this.store.setState({ progress: null });
-  }
-
   #endBuilder(): void {
     this.#builder?.end();
     this.#builder = undefined;
@@ -167,7 +148,7 @@ export class NotebookSession {
   }
 
   #start(text: string, exercise: ExplicitExercise | null): void {
-    if (this.state.stage === 'building' || isTryingLines(this.state)) this.#endBuilder();
+    if (this.state.stage === 'building') this.#endBuilder();
     this.#run.abort();
     this.#run = new AbortController();
 
@@ -211,20 +192,11 @@ export class NotebookSession {
     this.#builder ??= this.#options.connect();
     const { calls } = this.#builder;
     const answer = await calls.build(this.subject, text, (progress) => this.#show({ progress }));
+    if (signal.aborted) return;
     if ('problems' in answer) return this.store.setState({ stage: 'stopped', problems: answer.problems });
 
-    const lab = (await this.#options.onBuilt?.(answer.value, signal)) ?? answer.value;
-    if (signal.aborted) return;
-
-    // The lab appears with its first marks, so that an untried line never looks checked.
-    try {
-      await calls.markLines(this.subject, lab, (news) => this.store.setState({ ...news, stage: 'done', lab }));
-    } catch (error) {
-      if (this.state.stage !== 'done') throw error;
-      this.stopTryingLines();
-      this.#options.onError(error);
-    }
-    if (!signal.aborted) this.store.setState({ progress: null });
+    this.#options.onBuilt?.(answer.value);
+    this.store.setState({ stage: 'done', progress: null, lab: answer.value });
   }
 
   #show(news: PlayNews): void {

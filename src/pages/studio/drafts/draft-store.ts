@@ -8,11 +8,11 @@ export interface Draft {
   readonly key: string;
   readonly files: LabFiles;
   /**
-   * Only a draft with a notebook has these: the files as the notebook last built them, from which edits by hand differ.
+   * Only a draft of an exercise has these: the files as they were last built, from which edits by hand differ.
    * Before its first build there are none, or only the exercise of an imported lab.
    */
   readonly generated?: LabFiles;
-  /** Only a draft that is made in the six steps has this. */
+  /** Only a recorded scenario has this. */
   readonly steps?: ScenarioSteps;
   /** Incremented on every write, so that a tab can detect another tab's changes. */
   readonly revision: number;

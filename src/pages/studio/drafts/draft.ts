@@ -17,8 +17,7 @@ interface OpenDraft {
   readonly steps?: Draft['steps'];
   /** The name under which its exercise was dropped on the page. */
   readonly formerName?: string;
-  /** `text` is the notebook's Markdown. */
-  readonly view: 'notebook' | 'text' | 'steps' | 'files';
+  readonly view: 'steps' | 'files';
   /** The file in the editor. Setting a value with a line moves the cursor there. */
   readonly shown: { readonly file: string; readonly line?: number; readonly column?: number };
   readonly saving: 'saved' | 'saving' | 'failed';
@@ -87,7 +86,7 @@ async function open(saved: typeof stored, files: LabFiles, formerName?: string):
   stored = saved;
   showNotice('');
   const { generated, steps } = saved;
-  const view = steps ? 'steps' : generated && EXERCISE_FILE in files ? 'notebook' : 'files';
+  const view = steps || (generated && EXERCISE_FILE in files) ? 'steps' : 'files';
   useDraft.setState({ generation: ++generations, files, generated, steps, formerName, view, shown: INITIAL_FILE });
   await save();
 }

@@ -1,19 +1,20 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import { act, render, screen } from '@testing-library/react';
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { comparedKey, newScenario, practiceCluster, withTests } from '../../../authoring/scenario/edit';
 import { filesOf } from '../../../authoring/scenario/files';
 import { NotebookService } from '../../../engine/notebook/service';
-import { buildAgain, followDraft, useDraftSession } from '../notebook/draft-session';
-import { goalsOf } from '../notebook/hand-edits';
-import { requireReadyLab } from '../notebook/readiness';
+import { followDraft, useDraftSession } from '../exercise/draft-session';
+import { requireReadyLab } from '../exercise/readiness';
+import { readLabFiles } from '../../../cli/labs';
 import ScenarioView from '../scenario/ScenarioView';
 import { changeScenario } from '../scenario/step-actions';
 import { newSteps } from '../scenario/steps';
-import { openDraft, useDraft } from './draft';
+import { beginDraft, openDraft, useDraft } from './draft';
 import { type Draft, draftStore } from './draft-store';
+import { sourceOf } from './exercise';
 
 vi.mock('../../shared/storage/eviction', () => ({ requestPersistence: async () => {} }));
 vi.mock('./draft-store', () => ({ newKey: () => 'a1', draftStore: { put: vi.fn(async (draft: unknown) => draft) } }));
@@ -63,20 +64,54 @@ test.each(DRAFTS)('opening $name changes nothing', { timeout: 120_000 }, async (
   expect(draftStore.put).not.toHaveBeenCalled();
 });
 
+const goalList = () => within(screen.getByRole('list', { name: 'Goals' }));
+
+test('a notebook opens in the steps with its goals, and no step changes it', { timeout: 120_000 }, async () => {
+  await open(NOTEBOOK);
+  render(<ScenarioView />);
+  expect(goalList().getByRole('checkbox', { name: 'The board says that we are closed.' })).toBeTruthy();
+
+  for (const name of ['Choose a cluster', 'Set it up', 'Build it', 'Write the ticket', 'Choose the test'])
+    fireEvent.click(screen.getByRole('button', { name }));
+
+  expect(useDraft.getState().files).toEqual(NOTEBOOK.files);
+  expect(draftStore.put).not.toHaveBeenCalled();
+});
+
+test('the zip of a notebook opens with its files unchanged', { timeout: 120_000 }, async () => {
+  const files = readLabFiles('test/released/1.2.0/notebook.zip');
+  await beginDraft(files, sourceOf(files));
+  await built();
+
+  expect(useDraft.getState()).toMatchObject({ view: 'steps', files });
+  expect(Object.keys(useDraft.getState().files)).toHaveLength(Object.keys(files).length);
+});
+
 test('a notebook shows the lab that it kept, until its author has it built again', { timeout: 120_000 }, async () => {
   const files = {
     ...NOTEBOOK.files,
-    'lab.yaml': NOTEBOOK.files['lab.yaml']!.replace('id: file-srv-board\n', 'id: earlier\n'),
+    'lab.yaml': NOTEBOOK.files['lab.yaml']!.replace('text: The board says that we are closed.', 'text: As it was.'),
   };
   await open({ ...NOTEBOOK, files, generated: files });
+  render(<ScenarioView />);
+  expect(goalList().getByText('As it was.')).toBeTruthy();
+  expect(useDraft.getState().files).toEqual(files);
 
-  expect(session()?.state.lab).toMatchObject({ files, promises: [] });
-  expect(useDraftSession.getState().isBuiltDifferently).toBe(true);
+  fireEvent.click(screen.getByRole('button', { name: 'Build it again now' }));
+  await act(built);
+  expect(useDraft.getState().files['lab.yaml']).not.toContain('As it was.');
+  expect(goalList().getByRole('checkbox', { name: 'The board says that we are closed.' })).toBeTruthy();
+});
 
-  buildAgain();
-  await built();
-  expect([...goalsOf(useDraft.getState().files).keys()]).toContain('file-srv-board');
-  expect(useDraftSession.getState().isBuiltDifferently).toBe(false);
+test('a file that was edited by hand is kept and named after a correction', { timeout: 120_000 }, async () => {
+  const edited = `${NOTEBOOK.files['lab.yaml']}duration: 5\n`;
+  await open({ ...NOTEBOOK, files: { ...NOTEBOOK.files, 'lab.yaml': edited } });
+  render(<ScenarioView />);
+
+  fireEvent.click(goalList().getAllByRole('checkbox')[0]!);
+  await act(built);
+  expect(useDraft.getState().files['lab.yaml']).toBe(edited);
+  expect(screen.getByText(/Edited by hand.*lab\.yaml/)).toBeTruthy();
 });
 
 test('a correction is built, also if the draft was closed before that', { timeout: 120_000 }, async () => {

@@ -9,7 +9,7 @@ import { getMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { useSettings } from '../../shared/state/settings';
 import { studioMessages } from '../messages';
-import { awaitReadyLab, requireReadyLab } from '../notebook/readiness';
+import { requireReadyLab } from '../exercise/readiness';
 import { showErrorNotice, showNotice } from '../notices';
 import { titleOf } from '../scenario/steps';
 import { useDraft } from './draft';
@@ -39,12 +39,12 @@ function downloadZip(files: LabFiles, suffix: string): void {
 
 /** The author's own copy. */
 export async function saveZip(): Promise<void> {
-  if (await awaitReadyLab()) downloadZip(useDraft.getState().files, 'with-solutions');
+  if (requireReadyLab()) downloadZip(useDraft.getState().files, 'with-solutions');
 }
 
 /** Throws LabError while the lab can't be read. */
 export async function saveStudentZip(): Promise<void> {
-  if (!(await awaitReadyLab())) return;
+  if (!requireReadyLab()) return;
 
   const { files } = useDraft.getState();
   if (isSecretExam(files)) showErrorNotice(getMessages(studioMessages).linkSecretExam);
@@ -61,7 +61,6 @@ const ignoreError = (name: string) => (error: unknown) => {
 
 /** Saves the draft as a lab folder. Asks before overwriting files that were changed by something else. */
 export async function saveFolder(): Promise<void> {
-  // The folder picker must follow a click at once, so this can't wait for a build.
   if (!requireReadyLab()) return;
 
   const { files, generation } = useDraft.getState();

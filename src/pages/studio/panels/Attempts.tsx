@@ -1,30 +1,21 @@
 import { useState } from 'react';
-import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import { uniqueId } from '../../../authoring/lab-yaml';
+import { stepText } from '../../../authoring/script-text';
 import { attemptsToReview } from '../../../lab/prover/attempts';
 import type { Finding, GradedAttempt } from '../../../lab/prover/finding';
 import { useMessages } from '../../messages';
 import { showFile, updateFiles, useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
-import { showNotebook, useDraftSession } from '../notebook/draft-session';
-import { acceptAttempt, scriptOf } from '../notebook/grading';
 
 /** Keeps an attempt as a wrong one or as a solution, so that the next proof demands the other verdict. */
 function overrule(attempt: GradedAttempt): string {
-  const { change, passes } = attempt;
-  const { session } = useDraftSession.getState();
-  if (session && !passes) {
-    showNotebook();
-    acceptAttempt(session, attempt);
-    return EXERCISE_FILE;
-  }
-
-  const { files, view } = useDraft.getState();
+  const { change, passes, steps } = attempt;
+  const { files } = useDraft.getState();
   const taken = Object.keys(files).map((path) => path.replace(/^(wrong\/|solution-)|\.sh$/g, ''));
   const name = uniqueId(change.slice(0, 40), taken);
   const file = passes ? `wrong/${name}.sh` : `solution-${name}.sh`;
-  updateFiles({ [file]: scriptOf(attempt) });
-  if (view === 'files') showFile({ file });
+  updateFiles({ [file]: steps.map((step) => `${stepText(step)}\n`).join('') });
+  showFile({ file });
   return file;
 }
 

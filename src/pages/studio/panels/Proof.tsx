@@ -3,8 +3,6 @@ import { useMessages, useTranslate } from '../../messages';
 import { cancelProof, prove, useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
-import { useDraftSession } from '../notebook/draft-session';
-import { FindingAnswers } from '../notebook/FindingAnswers';
 import { Attempts } from './Attempts';
 import { Mark, Pane } from './Pane';
 import { LineLink, ProblemList } from './Problems';
@@ -79,8 +77,6 @@ export function Proof() {
 
 function Row({ finding }: { finding: Finding }) {
   const { kind, holds, title, step, goals, problems } = finding;
-  const { session } = useDraftSession();
-  const isInNotebook = useDraft(({ view }) => view === 'notebook');
   const t = useMessages(studioMessages);
   const translate = useTranslate();
   return (
@@ -93,7 +89,6 @@ function Row({ finding }: { finding: Finding }) {
           </p>
         )}
         {problems.length > 0 && <ProblemList problems={problems} />}
-        {!holds && session && isInNotebook && <FindingAnswers session={session} finding={finding} />}
       </td>
       <td>{kind === 'omission' && !holds ? <span className="is-bad">{t.nobody}</span> : goals?.join(', ')}</td>
     </tr>

@@ -11,7 +11,7 @@ import { draftTitle } from '../drafts/draft-title';
 import { newLab, newLabId } from '../drafts/new-lab';
 import { fromLink, importDraft, pickFiles } from '../drafts/sources';
 import { studioMessages } from '../messages';
-import { exerciseMessages } from '../notebook/messages';
+import { exerciseMessages } from '../exercise/messages';
 import { showErrorNotice } from '../notices';
 import { scenarioMessages } from '../scenario/messages';
 import { newSteps, titleOf } from '../scenario/steps';

@@ -14,7 +14,7 @@ export const scenarioScript = (lines: readonly ReplayedLine[]): string =>
     .map(textOf)
     .join('');
 
-/** The notebook does its own waiting between commands, and shows those that fail. */
+/** An exercise does its own waiting between commands, and shows those that fail. */
 export function notebookScript(lines: readonly ReplayedLine[]): string {
   const kept = lines.filter(({ remark }) => !remark || remark === 'differs' || remark === 'impossible');
   const hasFault = kept.some(({ fault }) => fault);

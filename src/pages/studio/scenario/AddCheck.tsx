@@ -1,21 +1,27 @@
-import { withCheck } from '../../../authoring/scenario/edit';
 import type { OwnCheck } from '../../../authoring/scenario/model';
 import { useMessages } from '../../messages';
 import { scenarioMessages } from './messages';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
-import { changeScenario } from './step-actions';
+
+interface Props {
+  /** The places that are offered besides single machines. */
+  readonly groups: readonly OwnCheck['on'][];
+  readonly machines: readonly string[];
+  readonly add: (check: OwnCheck) => void;
+  readonly close: () => void;
+}
 
 /** Adds a command that must succeed, for what no fault and no setting shows. */
-export function AddCheck({ machines, close }: { machines: readonly string[]; close: () => void }) {
+export function AddCheck({ groups, machines, add, close }: Props) {
   const { check: t, backToTests } = useMessages(scenarioMessages);
-  const places: OwnCheck['on'][] = ['service', 'nodes', ...machines.map((machine) => ({ machine }))];
+  const places: OwnCheck['on'][] = [...groups, ...machines.map((machine) => ({ machine }))];
 
-  const add = (form: FormData) => {
+  const submit = (form: FormData) => {
     const field = (name: string) => String(form.get(name)).trim();
     const on = places[Number(field('on'))] as OwnCheck['on'];
 
-    changeScenario((scenario) => withCheck(scenario, { text: field('text'), command: field('command'), on }));
+    add({ text: field('text'), command: field('command'), on });
     close();
   };
 
@@ -27,7 +33,7 @@ export function AddCheck({ machines, close }: { machines: readonly string[]; clo
 
   return (
     <Screen title={t.title} tools={back}>
-      <form className={styles.check} action={add}>
+      <form className={styles.check} action={submit}>
         <label htmlFor="check-text">{t.text}</label>
         <input id="check-text" name="text" required pattern=".*\S.*" autoComplete="off" placeholder={t.textExample} />
         <label htmlFor="check-command">{t.command}</label>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { ProofProgress, Scenario, ScenarioProof } from '../../../authoring/scenario/model';
 import { warningsOf } from '../../../authoring/scenario/warnings';
+import type { LabFiles } from '../../../lab/format/files';
 import type { Translated } from '../../../text/translated';
 import { useTranslate } from '../../messages';
 import { errorText } from '../../shared/error-text';
@@ -28,7 +29,6 @@ interface Props {
 export function HandOutStep({ steps, complete, comparing }: Props) {
   const t = useStepMessages();
   const language = useSettings((settings) => settings.language);
-  const files = useDraft((draft) => draft.files);
 
   if (!titleOf(steps, language)) return <Screen title={t.noTitle} />;
   if (comparing.error) return <Screen title={t.notCompared}>{comparing.error}</Screen>;
@@ -39,13 +39,21 @@ export function HandOutStep({ steps, complete, comparing }: Props) {
       </Screen>
     );
 
+  return <HandOut scenario={complete} written={steps.written} warnings={warningsOf(complete, comparing.comparison)} />;
+}
+
+interface HandOutProps {
+  readonly scenario: Scenario;
+  readonly written: LabFiles;
+  readonly warnings: readonly Translated[];
+}
+
+export function HandOut({ scenario, written, warnings }: HandOutProps) {
+  const files = useDraft((draft) => draft.files);
+
   // The steps' proof knows nothing of such edits. A reworded text changes no grade.
-  const isEdited = editedFiles(steps.written, files).some((name) => !name.endsWith('.md'));
-  return isEdited ? (
-    <EditedLab />
-  ) : (
-    <ProvedLab scenario={complete} warnings={warningsOf(complete, comparing.comparison)} />
-  );
+  const isEdited = editedFiles(written, files).some((name) => !name.endsWith('.md'));
+  return isEdited ? <EditedLab /> : <ProvedLab scenario={scenario} warnings={warnings} />;
 }
 
 function EditedLab() {
@@ -53,7 +61,7 @@ function EditedLab() {
 
   const prove = () => {
     useDraft.setState({ view: 'files' });
-    void startProof();
+    startProof();
   };
 
   return (

@@ -41,7 +41,7 @@ export function RecordedLines({ part, lines, isOpen }: Props) {
     };
 
   return (
-    <div className={styles.detail}>
+    <>
       <ul className={styles.lines} aria-label={t.recorded[part]}>
         {shown.map(([at, line]) => (
           <Line key={at} part={part} line={line} isOpen={isOpen} edit={editorOf(at)} />
@@ -62,7 +62,7 @@ export function RecordedLines({ part, lines, isOpen }: Props) {
           {t.redo}
         </button>
       )}
-    </div>
+    </>
   );
 }
 

@@ -1,14 +1,18 @@
 import { useEffect } from 'react';
-import { PanelBoundary } from '../../shared/ui/PanelBoundary';
+import { CLUSTERS, clusterOf } from '../../../lab/worlds/practice-clusters';
+import { useTranslate } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
+import { useDraftSession } from '../exercise/draft-session';
+import { ExerciseSteps } from '../exercise/ExerciseSteps';
 import { useDraft } from '../drafts/draft';
 import { ClusterStep } from './ClusterStep';
-import { HandEdits } from './HandEdits';
+import { RecordedLines } from './RecordedLines';
 import { HandOutStep } from './HandOutStep';
 import { RecordStep } from './RecordStep';
-import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
-import { StepList } from './StepList';
-import { isBefore, type ScenarioSteps } from './steps';
+import { StepPage } from './StepPage';
+import { openStep } from './step-actions';
+import { isBefore, type ScenarioSteps, titleOf } from './steps';
 import { TestStep } from './TestStep';
 import { TicketStep } from './TicketStep';
 import { useIsAsOpened } from './use-as-opened';
@@ -18,16 +22,20 @@ import { useLab } from './use-lab';
 import { useReplays } from './use-replays';
 import { useStepMessages } from './use-step-messages';
 
-/** The six steps of a scenario: their list, and the screen of the open one. */
+/** The six steps, which an exercise or a recording fills. */
 export default function ScenarioView() {
   const steps = useDraft((draft) => draft.steps);
-  const generation = useDraft((draft) => draft.generation);
-  return steps && <Steps key={generation} steps={steps} />;
+  const session = useDraftSession((draft) => draft.session);
+  if (steps) return <RecordedSteps steps={steps} />;
+
+  return session && <ExerciseSteps session={session} />;
 }
 
-function Steps({ steps }: { steps: ScenarioSteps }) {
+function RecordedSteps({ steps }: { steps: ScenarioSteps }) {
   const t = useStepMessages();
-  const { step, scenario } = steps;
+  const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
+  const { step, reached, scenario } = steps;
   const isAsOpened = useIsAsOpened(steps);
   const { replays, isCurrent } = useReplays(steps, isAsOpened);
   const isRecorded = isBefore('repair', step);
@@ -38,7 +46,7 @@ function Steps({ steps }: { steps: ScenarioSteps }) {
   useEffect(() => useAreFilesCurrent.setState(complete !== undefined, true), [complete]);
 
   const screen = () => {
-    if (step === 'cluster') return <ClusterStep chosen={steps.reached === 'cluster' ? undefined : scenario.cluster} />;
+    if (step === 'cluster') return <ClusterStep chosen={reached === 'cluster' ? undefined : scenario.cluster} />;
     if (step === 'damage' || step === 'repair') return <RecordStep part={step} lines={replays[step]} />;
     if (step === 'ticket') return <TicketStep scenario={scenario} comparison={comparing.comparison} />;
     if (lacksRepair) return <Screen title={t.noRepair} />;
@@ -46,13 +54,27 @@ function Steps({ steps }: { steps: ScenarioSteps }) {
     return <HandOutStep steps={steps} complete={complete} comparing={comparing} />;
   };
 
+  const title = titleOf(steps, language);
+  const practice = scenario.cluster.lines ? undefined : clusterOf(scenario.cluster.world);
+  const details = {
+    cluster: reached !== 'cluster' && (practice ? translate(CLUSTERS[practice].title) : t.ownCluster),
+    damage: <RecordedLines part="damage" lines={replays.damage} isOpen={step === 'damage'} />,
+    repair: <RecordedLines part="repair" lines={replays.repair} isOpen={step === 'repair'} />,
+  };
+
   return (
-    <div className={styles.view} data-step={step} aria-busy={!isCurrent}>
-      <StepList steps={steps} replays={replays} />
-      <div className={styles.main}>
-        {isRecorded && <HandEdits written={steps.written} />}
-        <PanelBoundary key={step}>{screen()}</PanelBoundary>
-      </div>
-    </div>
+    <StepPage
+      title={title}
+      names={t.steps}
+      step={step}
+      reached={reached}
+      details={details}
+      written={steps.written}
+      isBusy={!isCurrent}
+      lacksWork={(name) => (name === 'repair' ? scenario.repair === '' : name === 'ticket' && !title)}
+      open={openStep}
+    >
+      {screen()}
+    </StepPage>
   );
 }

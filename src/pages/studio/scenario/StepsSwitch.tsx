@@ -1,5 +1,6 @@
 import { useMessages } from '../../messages';
 import { useDraft } from '../drafts/draft';
+import { useDraftSession } from '../exercise/draft-session';
 import { studioMessages } from '../messages';
 import { scenarioMessages } from './messages';
 import { useAreFilesCurrent } from './use-files-current';
@@ -8,10 +9,12 @@ import { useAreFilesCurrent } from './use-files-current';
 export function StepsSwitch() {
   const t = useMessages(scenarioMessages);
   const { panels } = useMessages(studioMessages);
-  const hasSteps = useDraft(({ steps }) => steps !== undefined);
+  const isExercise = useDraftSession(({ session }) => session !== null);
+  const isBuilt = useDraft(({ files }) => 'lab.yaml' in files);
+  const hasSteps = useDraft(({ steps }) => steps !== undefined) || isExercise;
   const showsSteps = useDraft(({ view }) => view === 'steps');
   const areFilesCurrent = useAreFilesCurrent();
-  if (!hasSteps || (showsSteps && !areFilesCurrent)) return null;
+  if (!hasSteps || (showsSteps && !(isExercise ? isBuilt : areFilesCurrent))) return null;
 
   const toggle = () => useDraft.setState({ view: showsSteps ? 'files' : 'steps' });
 

@@ -1,10 +1,11 @@
 import { useCallback, useState } from 'react';
-import { chosenOf } from '../../../authoring/scenario/edit';
-import type { Row, Scenario } from '../../../authoring/scenario/model';
+import { chosenOf, withCheck } from '../../../authoring/scenario/edit';
+import type { OwnCheck, Row, Scenario } from '../../../authoring/scenario/model';
 import { useTranslate } from '../../messages';
 import { AddCheck } from './AddCheck';
 import { AddFault } from './AddFault';
 import { Screen } from './Screen';
+import { changeScenario } from './step-actions';
 import { TestRow } from './TestRow';
 import styles from './TestStep.module.css';
 import type { ComparisonState } from './use-comparison';
@@ -15,6 +16,8 @@ import { Watch } from './Watch';
 /** What the author added stays in sight, even if it ends as before. */
 const isShown = ({ group, fault, check }: Row) => group === 'differs' || group === 'worse' || Boolean(fault ?? check);
 
+const addCheck = (check: OwnCheck) => changeScenario((scenario) => withCheck(scenario, check));
+
 /** What each fault does to the broken and to the repaired cluster, and what students must achieve under it. */
 export function TestStep({ scenario, comparison, progress, error }: { scenario: Scenario } & ComparisonState) {
   const t = useStepMessages();
@@ -23,7 +26,8 @@ export function TestStep({ scenario, comparison, progress, error }: { scenario: 
   const close = useCallback(() => open(null), []);
 
   if (opened === 'faults') return <AddFault close={close} />;
-  if (opened === 'check') return <AddCheck machines={scenario.cluster.machines} close={close} />;
+  if (opened === 'check')
+    return <AddCheck groups={['service', 'nodes']} machines={scenario.cluster.machines} add={addCheck} close={close} />;
   if (opened) return <Watch scenario={scenario} row={opened} close={close} />;
   if (error) return <Screen title={t.notCompared}>{error}</Screen>;
 

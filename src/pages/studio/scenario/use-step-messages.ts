@@ -5,9 +5,9 @@ import { buildMessages } from './build-messages';
 import { scenarioMessages } from './messages';
 import { isBefore } from './steps';
 
-/** The steps speak of building once the author has skipped *Break it*. */
+/** The steps speak of building for an exercise, and once the author has skipped *Break it*. */
 export function useStepMessages() {
-  const isBuilding = useDraft(({ steps }) => steps && isBefore('damage', steps.reached) && isBuild(steps.scenario));
+  const isBuilding = useDraft(({ steps }) => !steps || (isBefore('damage', steps.reached) && isBuild(steps.scenario)));
 
   return useMessages(isBuilding ? buildMessages : scenarioMessages);
 }

@@ -1,10 +1,10 @@
-import type { LabFiles } from '../../lab/format/files';
-import type { Script } from '../../lab/format/model';
-import { readLab } from '../../lab/format/read-lab';
-import { type Miss, missesOf } from '../../lab/prover/misses';
-import { firstOutputLine } from '../../simulation/scripts/sandbox';
-import type { World } from '../../world/world';
-import { SEED } from '../lab-yaml';
+import type { LabFiles } from '../../src/lab/format/files';
+import type { Script } from '../../src/lab/format/model';
+import { readLab } from '../../src/lab/format/read-lab';
+import { type Miss, missesOf } from '../../src/lab/prover/misses';
+import { firstOutputLine } from '../../src/simulation/scripts/sandbox';
+import type { World } from '../../src/world/world';
+import { SEED } from '../../src/authoring/lab-yaml';
 
 interface FailedCommand {
   readonly line: number;
@@ -12,10 +12,9 @@ interface FailedCommand {
   readonly error: string;
 }
 
-export interface TriedAttempt {
+interface TriedAttempt {
   readonly passes: boolean;
   readonly misses: readonly Miss[];
-  /** A typo may be why it misses a goal, so the author should see these before accepting it. */
   readonly failed: readonly FailedCommand[];
 }
 

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import type { Settings } from '../../../authoring/explicit/model';
 import { fieldsOf as yamlFields, yamlText } from '../../../authoring/lab-yaml';
 import { LabError, type Problem } from '../../../lab/format/problem';
@@ -6,7 +6,6 @@ import { readSite } from '../../../lab/format/site/read-site';
 import { useMessages, useTranslate } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
-import { needsConfirmation } from '../../shared/notebook/plan-rows';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { DiskTable } from '../../student/sandbox/machines/DiskTable';
 import { type Change, changed, fieldsOf } from '../../student/sandbox/machines/description';
@@ -16,57 +15,41 @@ import { Problems } from '../../student/sandbox/machines/Problems';
 import { machineChanges } from './machine-changes';
 import { exerciseMessages } from './messages';
 import { NamesQuestion } from './NamesQuestion';
-import styles from './NotebookView.module.css';
+import { Sheet } from './Sheet';
 
-/** The machines, and what is set up on them before the first step. */
-export function Machines() {
+export function MachinesStep() {
   const t = useMessages(exerciseMessages);
-  const translate = useTranslate();
   const settings = useNotebook(({ exercise }) => exercise?.settings);
-  const machines = useNotebook((state) => state.machines);
-  const assumptions = useNotebook((state) => state.assumptions);
-  const isUnconfirmed = useNotebook(({ exercise }) => (exercise ? needsConfirmation(exercise) : false));
-  const table = useRef<HTMLDetailsElement>(null);
-  if (!settings) return null;
-
-  const { site = { machines: settings.nodes?.map((name) => ({ name })) }, before = '', world } = settings;
-  const description = yamlText(site);
-
-  const openTable = () => {
-    table.current?.setAttribute('open', '');
-    table.current?.querySelector('input')?.focus();
-  };
-
-  const guesses = assumptions.length > 0 && (
-    <ul>
-      {assumptions.map((text) => (
-        <li key={text.en}>
-          <InlineCode text={translate(text)} />
-        </li>
-      ))}
-    </ul>
-  );
+  const { site, nodes, world } = settings ?? {};
+  const description = yamlText(site ?? { machines: nodes?.map((name) => ({ name })) });
 
   return (
-    <div className={styles.start}>
-      <NamesQuestion onRename={openTable} onKept={() => table.current?.querySelector('summary')?.focus()} />
-      <details ref={table}>
-        <summary>
-          <strong>{t.machines}</strong> {machines.join(', ')}
-        </summary>
-        {world && <p>{t.startsIn(world)}</p>}
-        <SiteForm key={description} stated={description} />
-      </details>
-      <details>
-        <summary>
-          <strong>{t.setup}</strong> {assumptions.length > 0 && `(${assumptions.length})`}
-        </summary>
-        {!isUnconfirmed && guesses}
-        <SetupForm key={before} stated={before} />
-      </details>
-      {/* A guessed setup is part of what the author confirms, so it isn't folded away until then. */}
-      {isUnconfirmed && guesses}
-    </div>
+    <Sheet title={t.machines}>
+      <p className="soft">{world ? t.startsIn(world) : t.machinesNote}</p>
+      <NamesQuestion />
+      {settings && <SiteForm key={description} stated={description} />}
+    </Sheet>
+  );
+}
+
+/** What the text takes for granted. It is done before students begin. */
+export function SetupStep() {
+  const t = useMessages(exerciseMessages);
+  const translate = useTranslate();
+  const before = useNotebook(({ exercise }) => exercise?.settings.before) ?? '';
+  const assumptions = useNotebook((state) => state.assumptions);
+
+  return (
+    <Sheet title={t.setup}>
+      <ul>
+        {assumptions.map((text) => (
+          <li key={text.en}>
+            <InlineCode text={translate(text)} />
+          </li>
+        ))}
+      </ul>
+      <SetupForm key={before} stated={before} />
+    </Sheet>
   );
 }
 
@@ -142,7 +125,7 @@ function SetupForm({ stated }: { stated: string }) {
     <form aria-label={t.setup} action={() => session.correct({ kind: 'settings', settings: { before } })}>
       <label>
         <InlineCode text={t.setupScript(machine)} />
-        <textarea rows={8} spellCheck={false} value={before} onChange={({ target }) => setBefore(target.value)} />
+        <textarea rows={16} spellCheck={false} value={before} onChange={({ target }) => setBefore(target.value)} />
       </label>
       <FormButtons guessed={{ before: undefined }} />
     </form>

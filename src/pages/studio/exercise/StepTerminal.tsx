@@ -6,13 +6,15 @@ import { isDirective } from '../../../simulation/scripts/script';
 import { useMessages } from '../../messages';
 import { useNotebookHost } from '../../shared/notebook/context';
 import { machineToInspect } from '../../shared/notebook/readings';
-import { focusStep } from '../../shared/notebook/StepLink';
 import type { NotebookSession } from '../../shared/notebook/session';
 import { act } from '../../shared/state/actions';
+import { TopologyPanel } from '../../student/topology/TopologyPanel';
 import { showErrorNotice, showNotice } from '../notices';
 import { MachineTerminals } from '../panels/Terminals';
 import { recordIn, sandbox } from '../sandbox-client';
-import { showDrawer } from './drawer-state';
+import styles from '../scenario/ScenarioView.module.css';
+import { Screen } from '../scenario/Screen';
+import { Waiting } from '../scenario/Waiting';
 import { exerciseMessages } from './messages';
 
 async function enter(session: NotebookSession, step: number): Promise<void> {
@@ -33,27 +35,25 @@ const insertions = (script: string, step: number): Correction[] =>
       reading: { action: 'run', machines: [machine], user: user === 'root' ? undefined : user },
     }));
 
-/** A copy of the machines just before a step, or at the start. What is typed becomes steps, or another solution. */
-export function StepTerminal({ step }: { step?: number }) {
+/** A copy of the machines just before a step. What is typed becomes steps, or joins the setup. */
+export function StepTerminal({ step, close }: { step: number; close: () => void }) {
   const t = useMessages(exerciseMessages);
   const { session } = useNotebookHost();
   const [isOpen, setOpen] = useState(false);
   const [isReplaying, setReplaying] = useState(false);
-  const [openedAt] = useState(session.state.exercise?.steps[step ?? 0]);
 
   useEffect(() => {
-    enter(session, step ?? 0).then(
+    enter(session, step).then(
       () => {
         setOpen(true);
-        if (step !== undefined) focusStep(step);
-        act.showTerminal(machineToInspect(session.state, step ?? 0));
+        act.showTerminal(machineToInspect(session.state, step));
       },
       (error) => {
-        showDrawer(null);
+        close();
         showErrorNotice(error);
       },
     );
-  }, [session, step]);
+  }, [session, step, close]);
 
   const button = (label: string, use: (script: string) => void) => {
     const take = async () => {
@@ -70,10 +70,8 @@ export function StepTerminal({ step }: { step?: number }) {
   };
 
   const intoSteps = (correctionsOf: (script: string, at: number) => Correction[]) => (script: string) => {
-    if (!openedAt || session.state.exercise?.steps[openedAt.index]?.text !== openedAt.text)
-      return showErrorNotice(t.stepMoved);
-    session.correct(...correctionsOf(script, openedAt.index));
-    showDrawer(null);
+    session.correct(...correctionsOf(script, step));
+    close();
   };
   const ifOnlyCommands = (use: (script: string) => void) => (script: string) =>
     stepsOf(script).some((each) => isDirective(each)) ? showErrorNotice(t.faultIsNoStep) : use(script);
@@ -88,22 +86,30 @@ export function StepTerminal({ step }: { step?: number }) {
     return [{ kind: 'settings', settings: { before } }];
   });
 
-  if (!isOpen) return <p className="pane-head">{t.openingTerminal}</p>;
+  const back = (
+    <button type="button" className="button" onClick={close}>
+      {t.backToPlan}
+    </button>
+  );
+
   return (
-    <MachineTerminals>
-      <div className="pane-head">
-        {t.typedCommands}
-        {step === undefined ? (
-          button(t.grade, (script) => showDrawer({ kind: 'attempt', script }))
-        ) : (
-          <>
-            {button(t.insertBefore(step + 1), ifOnlyCommands(insert))}
-            {button(t.replaceStep(step + 1), ifOnlyCommands(replace))}
-            {button(t.addToSetup, setUp)}
-          </>
-        )}
-        {isReplaying && <span className="spinner" />}
-      </div>
-    </MachineTerminals>
+    <Screen title={t.terminalBefore(step + 1)} tools={back}>
+      {isOpen ? (
+        <div className={styles.bench}>
+          <MachineTerminals>
+            <div className="pane-head">
+              {t.typedCommands}
+              {button(t.insertBefore(step + 1), ifOnlyCommands(insert))}
+              {button(t.replaceStep(step + 1), ifOnlyCommands(replace))}
+              {button(t.addToSetup, setUp)}
+              {isReplaying && <span className="spinner" />}
+            </div>
+          </MachineTerminals>
+          <TopologyPanel />
+        </div>
+      ) : (
+        <Waiting text={t.openingTerminal} />
+      )}
+    </Screen>
   );
 }

@@ -1,0 +1,107 @@
+import { useCallback, useState } from 'react';
+import { EXERCISE_FILE } from '../../../authoring/explicit/model';
+import { uniqueId } from '../../../authoring/lab-yaml';
+import { gradableLab } from '../../../authoring/partial-lab';
+import type { OwnCheck, RowPicture, Scenario } from '../../../authoring/scenario/model';
+import { promptFor } from '../../../authoring/script-text';
+import { asTranslated } from '../../../text/translated';
+import { useMessages, useTranslate } from '../../messages';
+import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
+import { Notes } from '../../shared/notebook/Notes';
+import shared from '../../shared/notebook/notebook.module.css';
+import { useDraft } from '../drafts/draft';
+import { AddCheck } from '../scenario/AddCheck';
+import { useStepMessages } from '../scenario/use-step-messages';
+import { buildAgain, useDraftSession } from './draft-session';
+import styles from './exercise.module.css';
+import { GoalRow } from './GoalRow';
+import { changeGoal, setBroken } from './grading';
+import { exerciseMessages } from './messages';
+import { Sheet } from './Sheet';
+import { WatchPromise } from './WatchPromise';
+
+/** The goals and promises that the exercise's commands achieve, and all that they leave unchecked. */
+export function GoalsStep({ scenario }: { scenario: Scenario }) {
+  const t = useMessages(exerciseMessages);
+  const { addCheck } = useStepMessages();
+  const { session } = useNotebookHost();
+  const lab = useNotebook((state) => state.lab);
+  const { goals = {}, broken = [], nodes = [] } = useNotebook(({ exercise }) => exercise?.settings) ?? {};
+  const isBuiltDifferently = useDraftSession((draft) => draft.isBuiltDifferently);
+  const [opened, open] = useState<RowPicture | 'check'>();
+  const close = useCallback(() => open(undefined), []);
+  if (isBuiltDifferently || !lab) return <KeptGoals />;
+
+  const proposed = lab.proposals.map(({ key }) => key);
+  const own = Object.entries(goals).flatMap(([key, goal]) =>
+    goal && !proposed.includes(key) ? { key, text: asTranslated(key) } : [],
+  );
+
+  const add = ({ text, command, on }: OwnCheck) => {
+    const succeeds = (typeof on === 'string' ? nodes : [on.machine]).map((name) => promptFor(name, 'root') + command);
+    changeGoal(session, uniqueId('added', [...proposed, ...Object.keys(goals)]), { text, succeeds });
+  };
+
+  const groups: OwnCheck['on'][] = nodes.length > 1 ? ['nodes'] : [];
+  if (opened === 'check') return <AddCheck groups={groups} machines={session.state.machines} add={add} close={close} />;
+  if (opened) return <WatchPromise scenario={scenario} picture={opened} close={close} />;
+
+  const tools = (
+    <button type="button" className="button" onClick={() => open('check')}>
+      {addCheck}
+    </button>
+  );
+
+  return (
+    <Sheet title={t.goalsQuestion} tools={tools}>
+      <Notes notes={lab.problems} source={lab.files[EXERCISE_FILE]} areErrors />
+      {[...new Set([...lab.broken, ...broken])].map((name) => (
+        <label key={name} className={shared.note}>
+          <input
+            type="checkbox"
+            checked={broken.includes(name)}
+            onChange={({ target }) => setBroken(session, name, target.checked)}
+          />{' '}
+          {t.meantToFail(name)}
+        </label>
+      ))}
+      <ul className={styles.goals} aria-label={t.goals}>
+        {[...lab.proposals, ...own].map((goal) => (
+          <GoalRow key={goal.key} goal={goal} isOwn={!proposed.includes(goal.key)} watch={open} />
+        ))}
+      </ul>
+      {lab.notes.length > 0 && (
+        <section aria-label={t.notes}>
+          <strong>{t.notes}</strong>
+          <Notes notes={lab.notes} source={lab.files[EXERCISE_FILE]} />
+        </section>
+      )}
+    </Sheet>
+  );
+}
+
+/** What an earlier release built. Its goals can be changed once this one has built them. */
+function KeptGoals() {
+  const t = useMessages(exerciseMessages);
+  const translate = useTranslate();
+  const { session } = useNotebookHost();
+  const lab = gradableLab(useDraft((draft) => draft.files));
+  const texts = [...(lab?.goals ?? []).map(({ text }) => text), ...(lab?.exam ?? []).map(({ title }) => title)];
+
+  const tools = (
+    <button type="button" className="button" onClick={() => buildAgain(session)}>
+      {t.buildAgain}
+    </button>
+  );
+
+  return (
+    <Sheet title={t.goals} tools={tools}>
+      <p>{t.builtDifferently}</p>
+      <ul aria-label={t.goals}>
+        {[...new Set(texts.map(translate))].map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+    </Sheet>
+  );
+}

@@ -1,0 +1,19 @@
+/** The author's decisions about grading, as corrections to the exercise's front matter. */
+import type { Fields } from '../../../authoring/lab-yaml';
+import type { NotebookSession } from '../../shared/notebook/session';
+
+/** Null drops a goal, and undefined restores the proposed one. */
+export function changeGoal(session: NotebookSession, id: string, fields: Fields | null | undefined): void {
+  const goals = new Map(Object.entries(session.state.exercise?.settings.goals ?? {}));
+  if (fields === undefined) goals.delete(id);
+  else goals.set(id, fields && { ...goals.get(id), ...fields });
+
+  session.correct({ kind: 'settings', settings: { goals: goals.size > 0 ? Object.fromEntries(goals) : undefined } });
+}
+
+/** Says whether something is meant not to work at the end. */
+export function setBroken(session: NotebookSession, name: string, isMeant: boolean): void {
+  const others = session.state.exercise?.settings.broken?.filter((each) => each !== name) ?? [];
+  const broken = isMeant ? [...others, name] : others;
+  session.correct({ kind: 'settings', settings: { broken: broken.length > 0 ? broken : undefined } });
+}

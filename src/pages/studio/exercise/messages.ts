@@ -1,0 +1,115 @@
+import type { Catalog } from '../../../text/translated';
+
+const en = {
+  paste: 'Paste an exercise',
+  choiceNote: 'Your Markdown or a terminal transcript becomes a graded lab.',
+  pasteNote:
+    'Paste Markdown, or what a terminal showed. Its steps run on simulated machines. You then see how each was read, and can correct it. Nothing is uploaded.',
+  editNote:
+    'Your corrections are part of this text: in its front matter, on its code blocks and in its comments. A new code block is read like a pasted one.',
+  text: 'The exercise',
+  import: 'Import',
+  apply: 'Apply',
+  saveText: 'Save as Markdown',
+
+  machines: 'Machines, addresses and disks',
+  machinesNote: 'These were guessed from your text. Correct any that differ.',
+  namesQuestion: 'Are the machines named correctly?',
+  invented: (names: string) => `The import made up names that aren’t in your text: ${names}. Students will see them, unless you rename them below.`,
+  keepNames: 'Keep the names',
+  startsIn: (world: string) => `The lab starts in the course’s world ${world}. Applying this table replaces it.`,
+  setUp: 'Set it up',
+  setup: 'Setup before the first step',
+  setupScript: (machine: string) => `Its commands, each after a prompt, as in \`${machine}# mkdir /data\``,
+  inferAgain: 'Infer from the text again',
+
+  notes: 'What the test leaves open',
+  meantToFail: (name: string) => `This is meant not to work: ${name}`,
+  builtDifferently:
+    'The lab is as you left it. This release would build it differently, and does so at your next change, which may give it other goals and a new revision.',
+  buildAgain: 'Build it again now',
+
+  goals: 'Goals',
+  goalsQuestion: 'Must every student achieve these?',
+  reword: 'Reword',
+
+  whichCommands: 'Your commands are the solution',
+  backToPlan: 'Back to the plan',
+  terminalBefore: (step: number) => `Terminal just before step ${step}`,
+  openingTerminal: 'Copying the machines…',
+  typedCommands: 'What you type here:',
+  insertBefore: (step: number) => `Add before step ${step}`,
+  replaceStep: (step: number) => `Replace step ${step}`,
+  addToSetup: 'Add to the setup',
+  nothingTyped: 'Nothing that you typed has changed the machines.',
+  faultIsNoStep:
+    'A button can’t become a step. Open a new terminal, and use a command, such as virsh start on the host.',
+
+  asTasks: 'Hide the commands from students, as tasks',
+  obstacles: {
+    names: 'In Choose a cluster, rename the machines or keep their made-up names',
+    plan: 'In Build it, confirm the plan',
+    failure: 'In Build it, correct the step that fails, or set it to Show only or Must fail',
+    busy: 'The lab is still being built',
+    stopped: 'The lab hasn’t been built. Correct any error, and run the steps again',
+  },
+  broken: 'In Choose the test, see what doesn’t work after your commands',
+};
+
+const ko: typeof en = {
+  paste: '실습 문서 붙여 넣기',
+  choiceNote: '가지고 있는 Markdown 문서나 터미널 기록을 채점되는 실습으로 만듭니다.',
+  pasteNote:
+    'Markdown 문서나 터미널 기록을 붙여 넣으십시오. 각 단계를 시뮬레이션된 머신에서 실행한 뒤, 어떻게 해석했는지 보고 고칠 수 있습니다. 업로드되는 것은 없습니다.',
+  editNote:
+    '수정한 내용은 이 문서의 머리말(front matter), 코드 블록, 주석에 들어 있습니다. 새로 쓴 코드 블록은 붙여 넣을 때와 같은 방식으로 해석합니다.',
+  text: '실습 문서',
+  import: '가져오기',
+  apply: '적용',
+  saveText: 'Markdown으로 저장',
+
+  machines: '머신, 주소, 디스크',
+  machinesNote: '문서에서 추측한 내용입니다. 다른 부분이 있으면 고치십시오.',
+  namesQuestion: '머신 이름이 맞습니까?',
+  invented: (names) => `문서에 없는 이름을 임의로 붙였습니다: ${names}. 아래에서 바꾸지 않으면 학생에게도 이 이름이 보입니다.`,
+  keepNames: '이름 그대로 사용',
+  startsIn: (world) => `실습은 과정의 ${world} 환경에서 시작합니다. 이 표를 적용하면 표의 머신으로 바뀝니다.`,
+  setUp: '사전 준비',
+  setup: '첫 단계 전의 사전 준비',
+  setupScript: (machine) => `사전 준비 명령. 각 명령 앞에 프롬프트를 씁니다. 예: \`${machine}# mkdir /data\``,
+  inferAgain: '문서에서 다시 추론',
+
+  notes: '테스트가 확인하지 못하는 내용',
+  meantToFail: (name) => `동작하지 않는 것이 의도입니다: ${name}`,
+  builtDifferently:
+    '실습은 마지막으로 저장한 그대로입니다. 이 버전은 실습을 다르게 만들기 때문에, 다음에 내용을 고치면 목표와 리비전이 달라질 수 있습니다.',
+  buildAgain: '지금 다시 만들기',
+
+  goals: '목표',
+  goalsQuestion: '모든 학생이 달성해야 하는 내용입니까?',
+  reword: '문구 수정',
+
+  whichCommands: '문서의 명령이 풀이가 됩니다',
+  backToPlan: '실행 계획으로',
+  terminalBefore: (step) => `${step}단계 직전의 터미널`,
+  openingTerminal: '머신을 복사하는 중입니다…',
+  typedCommands: '여기에 입력한 명령:',
+  insertBefore: (step) => `${step}단계 앞에 추가`,
+  replaceStep: (step) => `${step}단계 대신 사용`,
+  addToSetup: '사전 준비에 추가',
+  nothingTyped: '입력한 명령 중 머신을 바꾼 것이 없습니다.',
+  faultIsNoStep:
+    '버튼으로 한 조작은 단계가 될 수 없습니다. 터미널을 새로 열고 호스트의 virsh start 같은 명령을 사용하십시오.',
+
+  asTasks: '명령을 학생에게 숨기고 과제로 내기',
+  obstacles: {
+    names: '클러스터 선택 단계에서 임의로 붙인 머신 이름을 바꾸거나 그대로 사용할지 선택하십시오',
+    plan: '구축하기 단계에서 실행 계획을 확정하십시오',
+    failure: '구축하기 단계에서 실패하는 명령을 고치거나 “표시만” 또는 “실패해야 함”을 선택하십시오',
+    busy: '아직 실습을 만드는 중입니다',
+    stopped: '실습이 만들어지지 않았습니다. 오류가 있으면 고친 뒤 다시 실행하십시오',
+  },
+  broken: '명령을 실행한 뒤에 동작하지 않는 것을 테스트 선택 단계에서 확인하십시오',
+};
+
+export const exerciseMessages: Catalog<typeof en> = { en, ko };
