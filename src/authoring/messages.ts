@@ -122,6 +122,28 @@ export const IMPORT = {
         'to grade a value, give it in a sentence and import again, or add a goal',
       ],
     }),
+  literal: (paths: string) =>
+    say({
+      ko: [
+        `다음 파일은 줄 단위로 비교하므로, 같은 뜻을 다르게 쓴 풀이를 알아보지 못합니다: ${paths}`,
+        '학생에게 그 줄을 그대로 알려 주거나, 그 목표 대신 효과를 확인하는 검사를 추가합니다.',
+      ],
+      en: [
+        `these files are compared line by line, so the goals can't tell that other words mean the same: ${paths}`,
+        'give students the very lines, or replace that goal with a check of their effect',
+      ],
+    }),
+  extras: () =>
+    say({
+      ko: [
+        'sudo 명령이나 데이터베이스 권한을 더 주거나 마운트 옵션을 다르게 쓴 풀이는 목표가 가려내지 못합니다.',
+        '이를 막으려면 검사를 추가합니다.',
+      ],
+      en: [
+        "the goals can't tell whether a student allows further sudo commands or database grants, or uses other mount options",
+        'to rule that out, add a check',
+      ],
+    }),
   visible: (what: string) =>
     say({
       ko: [

@@ -8,7 +8,6 @@ import { exerciseWarnings } from '../../src/authoring/explicit/open-questions';
 import { planOf } from '../../src/authoring/explicit/plan';
 import { readExplicit } from '../../src/authoring/explicit/read';
 import { Importer } from '../../src/authoring/import/importer';
-import { tryAttempt } from './try-attempt';
 import { fieldsOf, goalIds } from '../../src/authoring/lab-yaml';
 import { labCatalogue } from '../../src/cli/labs';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
@@ -16,6 +15,7 @@ import { problemText } from '../../src/lab/format/problem';
 import { studentEdition } from '../../src/lab/format/student-edition';
 import { checkLab } from '../../src/lab/prover/check';
 import { readFileIfThere } from '../../src/machine/files';
+import { tryAttempt } from './try-attempt';
 
 const course = labCatalogue();
 const find = (id: string) => course.lab(id);

@@ -279,3 +279,17 @@ test('a task is in neither the text nor the student edition, while a command tha
     expect(text).not.toContain('groupadd');
   }
 });
+
+test('the goals say what they cannot tell', async () => {
+  const lines = [
+    'a1# echo closed > /etc/motd',
+    'a1# useradd kim',
+    "a1# echo 'kim ALL=(root) /usr/bin/id' > /etc/sudoers.d/kim",
+  ];
+  const { notes } = await imported(lines.join('\n'));
+
+  expect(notes.map(({ message }) => message.en).slice(-2)).toEqual([
+    expect.stringMatching(/^these files are compared line by line.*: \/etc\/motd$/),
+    expect.stringContaining('further sudo commands'),
+  ]);
+});

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { tryAttempt } from './try-attempt';
 import { checkLab } from '../../src/lab/prover/check';
 import { listFolder } from '../../tools/folders';
 import { find, marksIn, opened } from '../integration/authoring/notebook';
+import { tryAttempt } from './try-attempt';
 
 const FOLDER = 'test/cases/corrections';
 const SLOW = { timeout: 900_000 };
@@ -28,19 +28,23 @@ test('clone-crm.md has marks only on the commands in its sentences that change s
   ]);
 });
 
-test.each(['worker', 'clone-crm'])('the corrected %s.md is proved, and passes only its right attempt', SLOW, async (name) => {
-  const { importer } = await opened(read(`${name}.corrected.md`));
-  const lab = await importer.build();
-  expect(lab.problems).toEqual([]);
+test.each(['worker', 'clone-crm'])(
+  'the corrected %s.md is proved, and passes only its right attempt',
+  SLOW,
+  async (name) => {
+    const { importer } = await opened(read(`${name}.corrected.md`));
+    const lab = await importer.build();
+    expect(lab.problems).toEqual([]);
 
-  const passed: string[] = [];
-  for (const attempt of listFolder(FOLDER).filter((each) => each.startsWith(`${name}.`) && each.endsWith('.sh'))) {
-    const { passes, misses } = await tryAttempt(lab.files, importer.worldBefore(0), read(attempt));
-    if (passes) passed.push(attempt);
-    if (attempt === 'worker.as-root.sh') expect.soft(JSON.stringify(misses)).toContain('lacks User=invoice');
-    expect.soft(JSON.stringify(misses)).not.toMatch(/p_www prefers|output of pcs/);
-  }
-  expect.soft(passed).toEqual([`${name}.right.sh`]);
+    const passed: string[] = [];
+    for (const attempt of listFolder(FOLDER).filter((each) => each.startsWith(`${name}.`) && each.endsWith('.sh'))) {
+      const { passes, misses } = await tryAttempt(lab.files, importer.worldBefore(0), read(attempt));
+      if (passes) passed.push(attempt);
+      if (attempt === 'worker.as-root.sh') expect.soft(JSON.stringify(misses)).toContain('lacks User=invoice');
+      expect.soft(JSON.stringify(misses)).not.toMatch(/p_www prefers|output of pcs/);
+    }
+    expect.soft(passed).toEqual([`${name}.right.sh`]);
 
-  expect(await checkLab(lab.files, { find })).toMatchObject({ holds: true });
-});
+    expect(await checkLab(lab.files, { find })).toMatchObject({ holds: true });
+  },
+);

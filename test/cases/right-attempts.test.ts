@@ -6,7 +6,6 @@ import { withItems } from '../../src/authoring/lab-yaml';
 import { setupOnlyLab } from '../../src/authoring/partial-lab';
 import { addProposals } from '../../src/authoring/proposals/add-proposals';
 import { propose } from '../../src/authoring/proposals/propose';
-import { tryAttempt } from './try-attempt';
 import { stepsOf } from '../../src/authoring/script-text';
 import { labCatalogue } from '../../src/cli/labs';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
@@ -15,6 +14,7 @@ import { readLab } from '../../src/lab/format/read-lab';
 import { studentEdition } from '../../src/lab/format/student-edition';
 import { checkLab } from '../../src/lab/prover/check';
 import { labWorld } from '../../src/lab/worlds/lab-world';
+import { tryAttempt } from './try-attempt';
 
 const course = labCatalogue();
 const find = (id: string) => course.lab(id);

@@ -1,10 +1,10 @@
+import { SEED } from '../../src/authoring/lab-yaml';
 import type { LabFiles } from '../../src/lab/format/files';
 import type { Script } from '../../src/lab/format/model';
 import { readLab } from '../../src/lab/format/read-lab';
 import { type Miss, missesOf } from '../../src/lab/prover/misses';
 import { firstOutputLine } from '../../src/simulation/scripts/sandbox';
 import type { World } from '../../src/world/world';
-import { SEED } from '../../src/authoring/lab-yaml';
 
 interface FailedCommand {
   readonly line: number;

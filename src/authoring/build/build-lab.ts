@@ -20,7 +20,7 @@ import { keptProposals, withChangedGoals } from './changed-goals';
 import type { Command } from './command';
 import { failedLines } from './failures';
 import { labText, languageOf } from './lab-text';
-import { gradingNotes, unevenNotes, visibleAnswerNotes } from './notes';
+import { blindSpotNotes, gradingNotes, unevenNotes, visibleAnswerNotes } from './notes';
 import { type Commands, commandsOf, passagesOf } from './passages';
 import type { Player } from './player';
 import { rehearsalOf } from './rehearsal';
@@ -160,6 +160,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
       ...(isSetupGuessed ? unsupplied : []),
       ...orphans.map((goal) => problemIn(file, IMPORT.orphan(goal))),
       ...gradingNotes(file, rehearsal, reported),
+      ...blindSpotNotes(file, proposals, solution),
     ],
     broken: unique(broken.map(({ name }) => name)),
     proposals: proposed.proposals,

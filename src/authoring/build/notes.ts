@@ -2,11 +2,12 @@
 import { groupBy } from '../../kernel/group';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { IMPORT } from '../messages';
-import type { Proposed } from '../proposals/proposal';
+import { captures, unique } from '../patterns';
+import type { Proposal, Proposed } from '../proposals/proposal';
 import { promptFor } from '../script-text';
 import type { Command, Passage } from './command';
 import { scopeOf } from './command-scope';
-import type { Rehearsal } from './rehearsal';
+import type { Played, Rehearsal } from './rehearsal';
 
 export const listOf = (entries: readonly Pick<Command, 'command'>[]) =>
   [...new Set(entries.map(({ command }) => command.split('\n', 1)[0]))].join(' · ');
@@ -47,6 +48,23 @@ export const visibleAnswerNotes = (file: string, passages: readonly Passage[], i
     .flatMap(({ part, commands }) => commands.filter((command) => part.kind === 'prose' || command.file))
     .filter((command) => !idle.includes(command) && !command.isTask)
     .map((command) => problemIn(file, IMPORT.visible(command.file?.path ?? command.command), command.line));
+
+/** Goals ask for what these grant, but can't rule out that more is granted. */
+const GRANTS = /sudoers|visudo|\bgrant\b|\/etc\/fstab/i;
+
+/** Where goals can't tell a right solution from a wrong one. */
+export function blindSpotNotes(file: string, goals: readonly Proposal[], steps: readonly Played[]): Problem[] {
+  const keys = goals
+    .flatMap(({ goal }) => goal?.checks ?? [])
+    .flatMap(({ state = {} }) => Object.values(state).flatMap((entries) => Object.keys(entries)));
+  const literal = unique(captures(keys, /^file (\S+) (?:line|digest) /g));
+  const grant = steps.find(({ command }) => GRANTS.test(command));
+
+  return [
+    ...(literal.length > 0 ? [problemIn(file, IMPORT.literal(literal.join(', ')))] : []),
+    ...(grant ? [problemIn(file, IMPORT.extras(), grant.line)] : []),
+  ];
+}
 
 /** What was played, but isn't demanded of students. */
 export function gradingNotes(

@@ -65,20 +65,23 @@ export const EXPLICIT = {
     }),
   unconfirmed: (lines: string) =>
     say({
-      ko: [`다음 줄을 풀이로 보고 실행합니다: ${lines}`, '정리 작업, 다른 방법, 잘못된 예에는 "show"를 적습니다.'],
+      ko: [
+        `가져오기는 단계와 정리 작업, 잘못된 예를 확실히 구별하지 못하며, 다음 줄을 풀이로 보고 실행합니다: ${lines}`,
+        '정리 작업, 다른 방법, 잘못된 예에는 "show"를 적습니다.',
+      ],
       en: [
-        `these lines are taken for the solution: ${lines}`,
+        `the import can't tell steps from cleanups or bad examples, and takes these lines for the solution: ${lines}`,
         'add "show" to a cleanup, an alternative or a bad example',
       ],
     }),
   stepless: (lines: string) =>
     say({
       ko: [
-        `다음 줄의 문단에서는 아무것도 실행하지 않습니다: ${lines}`,
+        `다음 줄의 문단은 작업을 지시하는지 알 수 없어 아무것도 실행하지 않습니다: ${lines}`,
         '작업을 지시하는 문단 뒤에는 "hidden" 블록을 추가합니다.',
       ],
       en: [
-        `nothing is run for the paragraphs at these lines: ${lines}`,
+        `nothing is run for the paragraphs at these lines, and the import can't tell whether they ask for work: ${lines}`,
         'if one asks for work, add a "hidden" block after it',
       ],
     }),

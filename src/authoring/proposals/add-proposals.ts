@@ -20,7 +20,10 @@ export function addProposals(
   const goals = [...idsFor(chosen)].flatMap(([{ goal }, id]) =>
     goal ? { id, ...(language ? inOneLanguage(goal, language) : goal) } : [],
   );
-  const promises = chosen.flatMap(({ promise }) => promise ?? []);
+  // Without a title, a promise follows the interface's language, which is often English for a Korean class.
+  const promises = chosen.flatMap(({ promise, text }) =>
+    promise ? { ...(language === 'ko' && { title: text.ko }), ...promise } : [],
+  );
   const withGoals = withItems(source, 'goals', goals);
   const withPromises = withGoals && withItems(withGoals, 'promises', promises);
   return withPromises && withTolerated(withPromises, tolerated);

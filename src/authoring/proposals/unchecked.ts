@@ -2,8 +2,8 @@
 import { readCommandLine } from '../../shell/bash/command-line';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
 import { joined } from '../../text/translated';
-import type { ChosenGoal } from './goal-of';
 import { opensCrm } from './crm-session';
+import type { ChosenGoal } from './goal-of';
 import type { Unchecked } from './proposal';
 import { sentencesFor } from './sentences';
 import type { Change } from './state-changes';

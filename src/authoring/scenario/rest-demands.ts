@@ -67,6 +67,8 @@ export function takeoverChecks(service: WatchedService, baseline: Baseline): Res
 
   const all = nodes.flatMap((node) => (node.cluster === cluster ? node.machine : []));
   const on = all.filter((machine) => !isRestricted(baseline, service.id, machine));
+  if (on.length === 0) return undefined;
+
   const only = on.length < all.length;
 
   return {

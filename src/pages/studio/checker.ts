@@ -1,4 +1,11 @@
-import type { ComparisonProgress, ProofProgress, Row, RowPicture, Scenario, Side } from '../../authoring/scenario/model';
+import type {
+  ComparisonProgress,
+  ProofProgress,
+  Row,
+  RowPicture,
+  Scenario,
+  Side,
+} from '../../authoring/scenario/model';
 import { findsSlip } from '../../explain/slip/in-script';
 import type { LabFiles } from '../../lab/format/files';
 import { problemsOf } from '../../lab/format/read-lab';

@@ -4,8 +4,8 @@ import { useSession } from '../shared/state/session';
 import { prove } from './checks';
 import { useDraft } from './drafts/draft';
 import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
-import { showPanel } from './layout';
 import { requireReadyLab } from './exercise/readiness';
+import { showPanel } from './layout';
 import { showErrorNotice } from './notices';
 
 export function startProof(): void {

@@ -6,7 +6,7 @@ import { useNotebookHost } from './context';
 import { MachineChoice } from './MachineChoice';
 import { notebookMessages } from './messages';
 import styles from './notebook.module.css';
-import { fieldsOfStep, type StepFields } from './step-fields';
+import { copiesOpenedFile, fieldsOfStep, type StepFields } from './step-fields';
 
 interface Props {
   readonly label: string;
@@ -27,6 +27,7 @@ export function FieldsForm({ label, initial, position, hasInput, opensFile, appl
   const t = useMessages(notebookMessages);
   const { session } = useNotebookHost();
   const [missing, setMissing] = useState<string>();
+  const [differing, setDiffering] = useState<string[]>([]);
   const [fields, setFields] = useState(initial);
   const textField = useRef<HTMLTextAreaElement>(null);
   useEffect(() => textField.current?.focus(), []);
@@ -55,7 +56,15 @@ export function FieldsForm({ label, initial, position, hasInput, opensFile, appl
     if (opensFile) void openFile(initial);
   }, [opensFile, openFile, initial]);
 
-  const submit = () => {
+  const submit = async () => {
+    const others: string[] = [];
+    for (const machine of copiesOpenedFile(fields) ? fields.machines : [])
+      if ((await session.fileBefore(position, machine, fields.file.trim())) !== fields.opened?.text)
+        others.push(machine);
+
+    setDiffering(others);
+    if (others.length > 0) return;
+
     apply(fields);
     close();
   };
@@ -122,6 +131,7 @@ export function FieldsForm({ label, initial, position, hasInput, opensFile, appl
           <input size={10} placeholder="root" pattern="[\w.\-]*" {...bind('user')} />
         </label>
       </div>
+      {differing.length > 0 && <p role="alert">{t.fileDiffers(differing.join(', '))}</p>}
       <div className={styles.buttons}>
         <button type="submit" className="button primary">
           {t.apply}

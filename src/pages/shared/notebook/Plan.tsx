@@ -54,7 +54,9 @@ export function Plan() {
           <button type="button" className="button primary" disabled={!isReady} onClick={confirm}>
             {t.plan.confirm}
           </button>
-          {undecided ? t.plan.undecided(undecided.index + 1) : (stage === 'playing' || stage === 'stopped') && t.stages[stage]}
+          {undecided
+            ? t.plan.undecided(undecided.index + 1)
+            : (stage === 'playing' || stage === 'stopped') && t.stages[stage]}
           {stage === 'stopped' && (
             <button type="button" className="button" onClick={() => session.resume()}>
               {t.resume}

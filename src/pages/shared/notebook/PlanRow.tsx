@@ -121,11 +121,7 @@ function PlanStep({ step }: { step: ExerciseStep }) {
     <div className={styles.command} data-failed={error !== undefined}>
       {step.comments.length > 0 && <p>{step.comments.join(' ')}</p>}
       <StepLink step={step} />
-      {preview.length > 0 && (
-        <pre>
-          {preview.join('\n')}
-        </pre>
-      )}
+      {preview.length > 0 && <pre>{preview.join('\n')}</pre>}
       {user && <p>{`${t.user}: ${orRoot ? t.orRoot(user) : user}`}</p>}
       {undone !== undefined && <p className={styles.undoes}>{t.plan.undoes(undone + 1)}</p>}
       {error && <p>{`${t.states.failed}: ${error}`}</p>}

@@ -55,15 +55,9 @@ export function Step({ step }: { step: ExerciseStep }) {
             <InlineCode text={text} />
           </q>
         ) : (
-          <pre>
-            {text}
-          </pre>
+          <pre>{text}</pre>
         )}
-        {input.length > 0 && (
-          <pre className={styles.input}>
-            {input.map((line) => `↳ ${line}`).join('\n')}
-          </pre>
-        )}
+        {input.length > 0 && <pre className={styles.input}>{input.map((line) => `↳ ${line}`).join('\n')}</pre>}
         {result && <Output result={result} />}
         <WrittenOutput step={step} />
         {result?.state === 'failed' && (
@@ -81,9 +75,7 @@ export function Step({ step }: { step: ExerciseStep }) {
         )}
         {(reading.action === 'show' || result?.state === 'failed') && <Placeholders step={step} />}
       </div>
-      <div className={styles.margin}>
-        {form !== 'sentence' && <ReadingControls step={step} />}
-      </div>
+      <div className={styles.margin}>{form !== 'sentence' && <ReadingControls step={step} />}</div>
       <StepMenu step={step} openForm={setOpenForm} />
       {openForm ? (
         <StepForm key={`${openForm} ${text}`} kind={openForm} step={step} close={closeForm} />

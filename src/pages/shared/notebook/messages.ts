@@ -49,7 +49,7 @@ const en = {
     question: 'Is this what your text asks the reader to do?',
     settled: 'What is run for each paragraph',
     advice:
-      'Compare your words with the steps beside them, in the unmarked rows too. Set a cleanup, an alternative or a bad example to Show only. Add a step where only words say what to do.',
+      'The import can’t tell for sure what is a step, or where it runs. So compare your words with the steps beside them, in the unmarked rows too. Set a cleanup, an alternative or a bad example to Show only. Add a step where only words say what to do.',
     nothing: 'Nothing is run for this.',
     onlyLooks: 'Changes nothing',
     undoes: (number: number) => `This undoes or replaces a change of step ${number}. Must every student do it?`,
@@ -97,6 +97,8 @@ const en = {
   path: 'Path',
   openFile: 'Start from the machine’s file',
   noFile: 'The machine has no such file at this step.',
+  fileDiffers: (machines: string) =>
+    `The file differs on ${machines}, and this edit would replace all of it. Make a step for each machine.`,
   user: 'User',
   orRoot: (user: string) => `root, unless the account ${user} exists`,
   input: 'Answers to its prompts, one per line',
@@ -155,7 +157,7 @@ const ko: typeof en = {
     question: '문서에서 지시한 작업과 일치합니까?',
     settled: '문단별로 실행하는 내용',
     advice:
-      '강조되지 않은 행을 포함해 각 문장을 옆의 단계와 비교하십시오. 정리 작업, 다른 방법, 잘못된 예는 “표시만”으로 바꾸고, 글로만 설명한 작업에는 단계를 추가합니다.',
+      '가져오기는 무엇이 단계인지, 어디에서 실행하는지 확실히 알지 못합니다. 강조되지 않은 행을 포함해 각 문장을 옆의 단계와 비교하십시오. 정리 작업, 다른 방법, 잘못된 예는 “표시만”으로 바꾸고, 글로만 설명한 작업에는 단계를 추가합니다.',
     nothing: '아무것도 실행하지 않습니다.',
     onlyLooks: '바뀌는 것 없음',
     undoes: (number) => `${number}단계의 변경을 되돌리거나 덮어씁니다. 모든 학생이 해야 하는 작업입니까?`,
@@ -203,6 +205,8 @@ const ko: typeof en = {
   path: '경로',
   openFile: '머신의 파일 불러오기',
   noFile: '이 단계에서는 머신에 해당 파일이 없습니다.',
+  fileDiffers: (machines) =>
+    `${machines}의 파일은 내용이 다른데, 이렇게 수정하면 파일 전체를 덮어씁니다. 머신마다 단계를 따로 만드십시오.`,
   user: '사용자',
   orRoot: (user) => `${user} 계정이 없으면 root`,
   input: '프롬프트에 입력할 답 (한 줄에 하나)',

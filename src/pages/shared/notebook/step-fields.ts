@@ -70,6 +70,10 @@ function newContent(fields: StepFields, isHidden: boolean): { text: string; read
   return { text: command || text.trimEnd(), reading: { ...reading, action: 'run', isHidden } };
 }
 
+/** Whether the step would give every machine the whole of the file that was opened on one of them. */
+export const copiesOpenedFile = (fields: StepFields): boolean =>
+  fields.opened?.file === fields.file && newContent(fields, false).reading.write === 'replace';
+
 export function addition(
   step: ExerciseStep,
   fields: StepFields,

@@ -12,7 +12,7 @@ import { draftTitle } from '../drafts/draft-title';
 import { HandOut } from '../scenario/HandOutStep';
 import { Screen } from '../scenario/Screen';
 import { StepPage } from '../scenario/StepPage';
-import { type StepName } from '../scenario/steps';
+import type { StepName } from '../scenario/steps';
 import { useStepMessages } from '../scenario/use-step-messages';
 import { openExerciseStep, readEditedText, useDraftSession, withoutExercise } from './draft-session';
 import { GoalsStep } from './GoalsStep';
@@ -40,14 +40,18 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
   const scenario = useMemo(() => scenarioOfBuilt(files), [files]);
 
   // A correction, such as Undo, may move the step that the terminal stands before.
-  useEffect(() => session.store.subscribe((now, before) => now.text !== before.text && closeTerminal()), [session, closeTerminal]);
+  useEffect(
+    () => session.store.subscribe((now, before) => now.text !== before.text && closeTerminal()),
+    [session, closeTerminal],
+  );
   // The text may have been edited in Files.
   useEffect(() => readEditedText(session), [session]);
 
   const obstacle = obstacleOf(state);
   const written = withoutExercise(generated);
   const isBroken = !isBuiltDifferently && Boolean(state.lab?.problems.length);
-  const lacksWork = (name: StepName) => (name === 'test' && isBroken) || (obstacle !== null && STEP_OF[obstacle] === name);
+  const lacksWork = (name: StepName) =>
+    (name === 'test' && isBroken) || (obstacle !== null && STEP_OF[obstacle] === name);
 
   const open = (name: StepName) => {
     readEditedText(session);
@@ -63,7 +67,8 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
     if (step === 'repair') return <PlanStep />;
 
     // The goals stay in view while a tick has them built again.
-    if (obstacle && !(step === 'test' && obstacle === 'busy' && state.lab)) return <Screen title={t.obstacles[obstacle]} />;
+    if (obstacle && !(step === 'test' && obstacle === 'busy' && state.lab))
+      return <Screen title={t.obstacles[obstacle]} />;
     if (step === 'test') return <GoalsStep scenario={scenario} />;
     return isBroken ? <Screen title={t.broken} /> : <HandOut scenario={scenario} written={written} warnings={[]} />;
   };

@@ -29,7 +29,11 @@ export function TextStep() {
   const tools = settings && (
     <>
       <label>
-        <input type="checkbox" checked={settings.tasks === true} onChange={({ target }) => hideCommands(target.checked)} />{' '}
+        <input
+          type="checkbox"
+          checked={settings.tasks === true}
+          onChange={({ target }) => hideCommands(target.checked)}
+        />{' '}
         {t.asTasks}
       </label>
       <button type="button" className="button" onClick={saveExercise}>

@@ -7,7 +7,15 @@ import { useStepMessages } from '../scenario/use-step-messages';
 import { Watch } from '../scenario/Watch';
 
 /** A promise is tried on every node. This plays its fault on the one that serves, as a recorded scenario does. */
-export function WatchPromise({ scenario, picture, close }: { scenario: Scenario; picture: RowPicture; close: () => void }) {
+export function WatchPromise({
+  scenario,
+  picture,
+  close,
+}: {
+  scenario: Scenario;
+  picture: RowPicture;
+  close: () => void;
+}) {
   const t = useStepMessages();
   const [row, setRow] = useState<Row>();
 

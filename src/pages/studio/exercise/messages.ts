@@ -15,7 +15,8 @@ const en = {
   machines: 'Machines, addresses and disks',
   machinesNote: 'These were guessed from your text. Correct any that differ.',
   namesQuestion: 'Are the machines named correctly?',
-  invented: (names: string) => `The import made up names that aren’t in your text: ${names}. Students will see them, unless you rename them below.`,
+  invented: (names: string) =>
+    `The import made up names that aren’t in your text: ${names}. Students will see them, unless you rename them below.`,
   keepNames: 'Keep the names',
   startsIn: (world: string) => `The lab starts in the course’s world ${world}. Applying this table replaces it.`,
   setUp: 'Set it up',
@@ -71,7 +72,8 @@ const ko: typeof en = {
   machines: '머신, 주소, 디스크',
   machinesNote: '문서에서 추측한 내용입니다. 다른 부분이 있으면 고치십시오.',
   namesQuestion: '머신 이름이 맞습니까?',
-  invented: (names) => `문서에 없는 이름을 임의로 붙였습니다: ${names}. 아래에서 바꾸지 않으면 학생에게도 이 이름이 보입니다.`,
+  invented: (names) =>
+    `문서에 없는 이름을 임의로 붙였습니다: ${names}. 아래에서 바꾸지 않으면 학생에게도 이 이름이 보입니다.`,
   keepNames: '이름 그대로 사용',
   startsIn: (world) => `실습은 과정의 ${world} 환경에서 시작합니다. 이 표를 적용하면 표의 머신으로 바뀝니다.`,
   setUp: '사전 준비',

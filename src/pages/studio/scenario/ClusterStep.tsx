@@ -2,10 +2,11 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { practiceCluster } from '../../../authoring/scenario/edit';
 import type { Cluster } from '../../../authoring/scenario/model';
 import { CLUSTER_IDS, CLUSTERS } from '../../../lab/worlds/practice-clusters';
-import { useMessages, useTranslate } from '../../messages';
+import { getMessages, useMessages, useTranslate } from '../../messages';
 import { TypeIcon } from '../../shared/ui/icons';
 import { ClusterSketch } from '../../student/sandbox/ClusterSketch';
 import '../../student/sandbox/sandbox.css';
+import { useDraft } from '../drafts/draft';
 import { showErrorNotice } from '../notices';
 import { scenarioMessages } from './messages';
 import styles from './ScenarioView.module.css';
@@ -16,6 +17,10 @@ import { changeScenario, openStep } from './step-actions';
 const isSame = (one: Cluster | undefined, other: Cluster) => JSON.stringify(one) === JSON.stringify(other);
 
 function choose(cluster: Cluster): void {
+  const { scenario, recordings } = useDraft.getState().steps ?? {};
+  const hasLines = Object.values(recordings ?? {}).some((recording) => recording.length > 0);
+  if (hasLines && !isSame(scenario?.cluster, cluster) && !confirm(getMessages(scenarioMessages).confirmCluster)) return;
+
   changeScenario((scenario) => ({ ...scenario, cluster }));
   openStep('damage');
 }
@@ -35,6 +40,7 @@ export function ClusterStep({ chosen }: { chosen?: Cluster }) {
     };
     return runInWorker(async (calls) => {
       const cluster = await calls.ownCluster();
+      setCopying(false);
       if (cluster) choose(cluster);
       else fail(t.noOwnCluster);
     }, fail);

@@ -7,6 +7,7 @@ import { useSettings } from '../../shared/state/settings';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
 import { changeScenario } from './step-actions';
+import { withTicket } from './tickets';
 import { useStepMessages } from './use-step-messages';
 
 export function TicketStep({ scenario, comparison }: { scenario: Scenario; comparison?: Comparison }) {
@@ -22,9 +23,9 @@ export function TicketStep({ scenario, comparison }: { scenario: Scenario; compa
   useEffect(() => titleField.current?.focus(), []);
 
   const write = (ticket: Ticket) => {
-    const { [language]: _replaced, ...others } = tickets;
-    const isEmpty = ticket.title === '' && ticket.text === '';
-    changeScenario((latest) => ({ ...latest, tickets: isEmpty ? others : { ...others, [language]: ticket } }));
+    const written = withTicket(tickets, language, ticket);
+    setLanguage(written.language);
+    changeScenario((latest) => ({ ...latest, tickets: written.tickets }));
   };
 
   const languages = (

@@ -18,6 +18,8 @@ const en = {
   preparing: 'Preparing the cluster…',
 
   whichCluster: 'Which cluster do students get?',
+  confirmCluster:
+    'Your recorded lines are replayed on the other cluster, and those that fail there are left out. Change the cluster?',
   ownCluster: 'My current cluster',
   ownClusterNote: 'A copy of the machines that you last had open in a lab or the sandbox.',
   noOwnCluster: 'This browser has no saved cluster. Build one in the sandbox first.',
@@ -130,6 +132,7 @@ const ko: typeof en = {
   preparing: '클러스터를 준비하는 중입니다…',
 
   whichCluster: '학생에게 어떤 클러스터를 주시겠습니까?',
+  confirmCluster: '기록한 줄을 다른 클러스터에서 다시 실행하며, 실패하는 줄은 제외됩니다. 클러스터를 바꾸시겠습니까?',
   ownCluster: '지금 쓰고 있는 클러스터',
   ownClusterNote: '실습이나 샌드박스에서 마지막으로 열었던 머신의 사본입니다.',
   noOwnCluster: '이 브라우저에 저장된 클러스터가 없습니다. 먼저 샌드박스에서 클러스터를 만드십시오.',

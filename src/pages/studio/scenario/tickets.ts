@@ -1,0 +1,15 @@
+import type { Scenario, Ticket } from '../../../authoring/scenario/model';
+import type { Language } from '../../../text/translated';
+
+type Tickets = Scenario['tickets'];
+
+/** The only ticket is filed under the language that it is written in, whichever is `shown`. */
+export function withTicket(all: Tickets, shown: Language, ticket: Ticket): { tickets: Tickets; language: Language } {
+  const { [shown]: _replaced, ...others } = all;
+  const words = ticket.title + ticket.text;
+  if (words === '') return { tickets: others, language: shown };
+
+  const written = /\p{Script=Hangul}/u.test(words) ? 'ko' : 'en';
+  const language = Object.keys(others).length === 0 ? written : shown;
+  return { tickets: { ...others, [language]: ticket }, language };
+}
