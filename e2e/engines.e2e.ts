@@ -113,13 +113,15 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
     await user.click('.editor');
     await user.driver.type('\nwelcome');
     await user.see('.prose', 'welcome');
-    await user.click('nav button', 'solution.sh');
-    await user.click('.editor');
-    await user.driver.type('node1# hostnamectl set-hostname web1');
-    await user.see('.editor .view-lines', 'web1');
-    await user.click('button:enabled', 'Propose goals');
-    await user.click('button:enabled', 'to lab.yaml');
-    await user.see('[data-verdict="unmet"]');
+    await user.click('button', 'New or open');
+    await user.click('button', 'Paste an exercise');
+    await user.click('textarea');
+    await user.driver.type('oak# hostnamectl set-hostname web1');
+    await user.click('button', 'Import');
+    for (const next of ['Next: Set it up', 'Next: Build it', 'Confirm the plan'])
+      await user.click('button:enabled', next);
+    await user.see('[data-stage="done"]');
+    await user.click('button', 'Files');
     await user.click('button:enabled', 'Prove');
     await user.see('[data-proof="holds"]');
   });

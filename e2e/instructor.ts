@@ -28,6 +28,32 @@ export class Instructor {
     return this.page.getByRole('group', { name: `Step ${number}`, exact: true });
   }
 
+  async paste(exercise: string): Promise<void> {
+    await this.page.goto('./studio.html');
+    await this.button(/^Paste an exercise/).click();
+    await this.page.getByLabel('The exercise').fill(exercise);
+    await this.button('Import').click();
+  }
+
+  /** Goes on to each of the named steps in turn. */
+  async next(...steps: string[]): Promise<void> {
+    for (const step of steps) await this.button(`Next: ${step}`).click();
+  }
+
+  /** Replaces the empty list of goals by goals that are met when their commands succeed on node1. */
+  async writeGoals(commands: Readonly<Record<string, string>>): Promise<void> {
+    const goals = Object.entries(commands).map(([id, run]) => ({
+      id,
+      text: { ko: id, en: id },
+      succeeds: `node1# ${run}`,
+    }));
+
+    await this.append('lab.yaml', '');
+    await this.page.keyboard.press('Shift+ArrowUp');
+    await this.page.keyboard.insertText(`goals: ${JSON.stringify(goals)}`);
+    await this.page.keyboard.press('Enter');
+  }
+
   async waitForNotebook(): Promise<void> {
     await expect(this.page.locator('[data-stage]')).toHaveAttribute('data-stage', 'done', { timeout: 120_000 });
   }

@@ -162,11 +162,12 @@ test('work that can no longer be verified says so before it is handed in, and of
 for (const { name, folder, storage, shows } of storedWork('draft'))
   test(`${name}: the studio saves the draft unchanged`, async ({ page }) => {
     const stored = textOf(folder, storage);
-    const [{ key, files }] = JSON.parse(stored).drafts;
+    const [{ key, files, generated }] = JSON.parse(stored).drafts;
     await restoreStorage(page, stored);
     await page.goto(`studio.html#draft=${key}`);
     await expectTexts(page, shows);
 
+    if (generated) await page.getByRole('button', { name: 'Files', exact: true }).click();
     await page.getByRole('button', { name: 'Save as', exact: true }).click();
     const zipped = unzipSync(await downloaded(page.getByRole('menuitem', { name: 'Zip with solutions' })));
     for (const file of ['lab.yaml', 'ko.md', 'en.md', 'before.sh', 'exercise.md', 'right/1.sh'])

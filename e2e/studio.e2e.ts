@@ -24,16 +24,15 @@ test('a lab is written from nothing, proved, handed out, solved and checked', { 
   await instructor.append('solution.sh', solution.map((line) => `node1# ${line}\n`).join(''));
   await instructor.type('node1', ...solution);
   await page.keyboard.press('Control+F6');
-  await expect(instructor.button('Propose goals')).toBeFocused();
+  await expect(instructor.button('Start over')).toBeFocused();
 
   // With one goal missing, the prover reports the step that no goal detects.
-  await instructor.button('Propose goals').click();
-  await page.getByRole('checkbox', { name: '/etc/motd' }).uncheck();
-  await instructor.button('Add 1 to lab.yaml').click();
+  const name = 'hostname | grep web1';
+  await instructor.writeGoals({ name });
   expect(await instructor.prove()).toBe(false);
   await expect(page.locator('tr[data-holds="false"]')).toContainText([/echo welcome.*solution\.sh:2.*no goal/]);
-  await instructor.button('Propose goals').click();
-  await instructor.button('Add 1 to lab.yaml').click();
+  await instructor.writeGoals({ name, motd: 'grep welcome /etc/motd' });
+  await page.getByRole('tab', { name: 'Goals and hints' }).click();
   await expect(page.locator('[data-verdict="met"]')).toHaveCount(2);
   await instructor.button('Start over').click();
   await expect(page.locator('[data-verdict="unmet"]')).toHaveCount(2);
@@ -67,7 +66,7 @@ test('the editor completes a goal from schema and world, and marks a mistake in 
     await keyboard.press('Tab');
   };
   await instructor.startDraft();
-  await expect(instructor.button('Propose goals')).toBeEnabled();
+  await expect(instructor.button('Start over')).toBeEnabled();
   await instructor.append('solution.sh', 'node1# hostname web1');
   await instructor.append('lab.yaml', '');
   await keyboard.press('Shift+ArrowUp');
@@ -217,30 +216,25 @@ test('a dialog copies its link without the clipboard API, as on plain HTTP', asy
 
 test('a pasted exercise is corrected, becomes a lab, and the author overrules a verdict', async ({ page }) => {
   const instructor = new Instructor(page);
-  const exercise = (service: string) =>
-    [
-      '# Open <img src=x> the port',
-      '```',
-      `[root@web1 ~]# firewall-cmd --permanent --add-service=${service}`,
-      '[root@web1 ~]# firewall-cmd --reload',
-      'success',
-      '```',
-    ].join('\n');
-  await page.goto('./studio.html');
-  await page.getByRole('button', { name: 'Paste an exercise' }).click();
-  await page.getByLabel('The exercise').fill(exercise('htp'));
-  await instructor.button('Import').click();
-  await expect(instructor.step(1)).toContainText('INVALID_SERVICE');
-
-  await instructor.button('Edit the text').click();
-  await page.getByLabel('The exercise').fill(exercise('http'));
-  await instructor.button('Apply').click();
-  await expect(instructor.panel('Notebook')).toContainText('firewalld runs on web1.');
-  await page.getByText('Machines, addresses and disks').click();
+  const exercise = [
+    '# Open <img src=x> the port',
+    '```',
+    '[root@web1 ~]# firewall-cmd --permanent --add-service=htp',
+    '[root@web1 ~]# firewall-cmd --reload',
+    'success',
+    '```',
+  ].join('\n');
+  await instructor.paste(exercise);
   await page.getByLabel('Machine 1, Card 1: Address').fill('10.1.2.3');
   await instructor.button('Apply').click();
+  await instructor.next('Set it up', 'Build it');
+  await expect(instructor.step(1)).toContainText('INVALID_SERVICE');
+
+  await instructor.step(1).getByRole('button', { name: 'Edit', exact: true }).click();
+  await page.getByRole('textbox', { name: 'Commands' }).fill('firewall-cmd --permanent --add-service=http');
+  await instructor.button('Apply').click();
   await instructor.waitForNotebook();
-  await instructor.button('Confirm the plan and goals').click();
+  await instructor.button('Confirm the plan').click();
   await instructor.button('Files').click();
   await expect(instructor.panel('Preview').locator('h1')).toHaveText('Open <img src=x> the port');
   await expect(instructor.editor).toContainText('10.1.2.3');

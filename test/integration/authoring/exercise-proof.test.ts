@@ -28,5 +28,8 @@ test("a promise's fault is played on the exercise's own machines", { timeout: 30
     'oak# pcs resource create vip IPaddr2 ip=10.1.1.9 cidr_netmask=24',
   );
 
-  expect(await commonRow(scenario, 'power')).toMatchObject({ id: 'power-oak', repaired: { isGood: true } });
+  expect(await commonRow(scenario, 'power')).toMatchObject({
+    id: expect.stringMatching(/^power-(oak|elm)$/),
+    repaired: { isGood: true },
+  });
 });

@@ -21,12 +21,11 @@ export async function playScenario(page: Page, language: Language): Promise<void
 }
 
 export async function playStudio(page: Page): Promise<void> {
-  await page.goto('./studio.html');
-  await page.getByRole('button', { name: /^Paste an exercise/ }).click();
-  await page.getByLabel('The exercise').fill(firstBlockOf('docs/instructors/studio.md'));
-  await button(page, 'Import').click();
+  const instructor = new Instructor(page);
+  await instructor.paste(firstBlockOf('docs/instructors/studio.md'));
+  await instructor.next('Set it up', 'Build it');
 
-  await new Instructor(page).waitForNotebook();
+  await instructor.waitForNotebook();
   await writePicture('notebook', page);
 }
 

@@ -5,8 +5,8 @@ import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { comparedKey, newScenario, practiceCluster, withTests } from '../../../authoring/scenario/edit';
 import { filesOf } from '../../../authoring/scenario/files';
-import { readLabFiles } from '../../../cli/labs';
 import { NotebookService } from '../../../engine/notebook/service';
+import { unpackZip } from '../../../lab/format/pack';
 import { followDraft, useDraftSession } from '../exercise/draft-session';
 import { requireReadyLab } from '../exercise/readiness';
 import ScenarioView from '../scenario/ScenarioView';
@@ -78,8 +78,19 @@ test('a notebook opens in the steps with its goals, and no step changes it', { t
   expect(draftStore.put).not.toHaveBeenCalled();
 });
 
+test('an unconfirmed exercise opens unchanged, and waits for its plan', { timeout: 120_000 }, async () => {
+  const paths = globSync('test/released/1.2.0/unconfirmed/*.*');
+  const files = Object.fromEntries(paths.map((path) => [basename(path), readFileSync(path, 'utf8')]));
+  await open({ ...NOTEBOOK, files, generated: files });
+
+  expect(useDraftSession.getState().step).toBe('cluster');
+  expect(requireReadyLab()).toBe(false);
+  expect(useDraft.getState().files).toEqual(files);
+  expect(draftStore.put).not.toHaveBeenCalled();
+});
+
 test('the zip of a notebook opens with its files unchanged', { timeout: 120_000 }, async () => {
-  const files = readLabFiles('test/released/1.2.0/notebook.zip');
+  const files = unpackZip(readFileSync('test/released/1.2.0/notebook.zip'));
   await beginDraft(files, sourceOf(files));
   await built();
 

@@ -72,7 +72,7 @@ export function GoalRow({ goal: { key, text, promise }, isOwn, watch }: Props) {
         </form>
       ) : (
         <p>
-          <InlineCode text={name} />
+          <b>{promise ? t.promise : t.goal}</b> <InlineCode text={name} />
         </p>
       )}
       <span>

@@ -11,9 +11,13 @@ export function changeGoal(session: NotebookSession, id: string, fields: Fields 
   session.correct({ kind: 'settings', settings: { goals: goals.size > 0 ? Object.fromEntries(goals) : undefined } });
 }
 
-/** Says whether something is meant not to work at the end. */
-export function setBroken(session: NotebookSession, name: string, isMeant: boolean): void {
-  const others = session.state.exercise?.settings.broken?.filter((each) => each !== name) ?? [];
-  const broken = isMeant ? [...others, name] : others;
-  session.correct({ kind: 'settings', settings: { broken: broken.length > 0 ? broken : undefined } });
+export function setListed(
+  session: NotebookSession,
+  list: 'accepted' | 'broken',
+  item: string,
+  isListed: boolean,
+): void {
+  const others = session.state.exercise?.settings[list]?.filter((each) => each !== item) ?? [];
+  const items = isListed ? [...others, item] : others;
+  session.correct({ kind: 'settings', settings: { [list]: items.length > 0 ? items : undefined } });
 }

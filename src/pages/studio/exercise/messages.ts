@@ -32,7 +32,10 @@ const en = {
 
   goals: 'Goals',
   goalsQuestion: 'Must every student achieve these?',
+  goal: 'Goal:',
+  promise: 'Promise:',
   reword: 'Reword',
+  accepted: (number: number) => `Solution ${number}, which should pass`,
 
   whichCommands: 'Your commands are the solution',
   backToPlan: 'Back to the plan',
@@ -89,7 +92,10 @@ const ko: typeof en = {
 
   goals: '목표',
   goalsQuestion: '모든 학생이 달성해야 하는 내용입니까?',
+  goal: '목표:',
+  promise: '보장 조건:',
   reword: '문구 수정',
+  accepted: (number) => `통과해야 하는 풀이 ${number}`,
 
   whichCommands: '문서의 명령이 풀이가 됩니다',
   backToPlan: '실행 계획으로',

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { Instructor } from './instructor';
+import { ScenarioAuthor } from './scenario-author';
 import { Student } from './student';
 
 test.use({ locale: 'en-US', viewport: { width: 1366, height: 768 }, actionTimeout: 30_000 });
@@ -21,28 +22,32 @@ async function expectAccessible(page: Page): Promise<void> {
   expect.soft((await new AxeBuilder({ page }).exclude('.xterm').analyze()).violations).toEqual([]);
 }
 
-test('an exercise is corrected in place, keeps its corrections, and is proved', async ({ page }) => {
+const CLOSED = 'The board says that we are closed.';
+
+test('an exercise is corrected in the six steps, keeps its corrections, and is proved', async ({ page }) => {
   test.slow();
   const instructor = new Instructor(page);
-  await page.goto('./studio.html');
-  await instructor.button(/^Paste an exercise/).click();
-  await page.getByLabel('The exercise').fill(EXERCISE);
-  await instructor.button('Import').click();
+  const goals = page.getByRole('list', { name: 'Goals' });
+  await instructor.paste(EXERCISE);
   await instructor.waitForNotebook();
+  await expectAccessible(page);
+  await instructor.next('Set it up', 'Build it');
   await expect(instructor.step(1)).toContainText('No such file or directory');
   await expectAccessible(page);
 
   await test.step('an unconfirmed plan blocks every way of handing out', async () => {
+    await expect(instructor.button('Next: Choose the test')).toBeDisabled();
+    await instructor.button('Files').click();
     for (const format of ['Link', 'Zip with solutions', 'Folder']) {
       await instructor.saveAs(format);
-      await expect(page.getByRole('contentinfo')).toContainText('Confirm the plan');
-      await expect(page.getByText('Is this what your text asks')).toBeFocused();
+      await expect(page.getByRole('contentinfo')).toContainText('confirm the plan');
       await instructor.button('Close').click();
     }
+    await instructor.button('Steps').click();
     await instructor.step(2).getByRole('button', { name: 'Run', exact: true }).click();
     await instructor.step(2).getByRole('button', { name: 'web2' }).click();
     await instructor.waitForNotebook();
-    await instructor.button('Confirm the plan and goals').click();
+    await instructor.button('Confirm the plan').click();
   });
 
   await test.step('a command typed at the failure becomes a step', async () => {
@@ -51,49 +56,59 @@ test('an exercise is corrected in place, keeps its corrections, and is proved', 
     await instructor.button('Add before step 1').click();
     await expect(instructor.step(1)).toContainText('mkdir /srv/board');
     await instructor.waitForNotebook();
-    await expect(instructor.step(2)).toContainText(/Goal:.*notice/);
   });
 
-  await test.step('a reworded goal survives an edit and a reload', async () => {
-    await instructor.button(/^Change the goal.*notice/).click();
-    await page.getByRole('menuitem', { name: 'Reword' }).click();
-    await page.getByLabel('What students read').fill('The board says that we are closed.');
+  await test.step('a goal is reworded, another is dropped, and a check is added', async () => {
+    await instructor.next('Choose the test');
+    await goals
+      .getByRole('listitem', { name: /notice/ })
+      .getByRole('button', { name: 'Reword' })
+      .click();
+    await page.getByRole('textbox', { name: 'What students read' }).fill(CLOSED);
     await instructor.button('Apply').click();
-    await instructor.button('Edit the text').click();
+    await goals.getByRole('checkbox', { name: /kim/ }).uncheck();
+
+    await instructor.button('Add a check').click();
+    await page.getByLabel('What students read').fill('The notice is not empty');
+    await page.getByLabel('A command that succeeds').fill('test -s /srv/board/notice');
+    await page.getByLabel('Run it on').selectOption('web1');
+    await instructor.button('Add').click();
+    await instructor.waitForNotebook();
+    await expect(instructor.panel('What the test leaves open')).toContainText('web2# useradd kim');
+    await expectAccessible(page);
+  });
+
+  await test.step('new words open the plan again, and the choices survive a reload', async () => {
+    await instructor.next('Write the ticket');
     const text = page.getByLabel('The exercise');
     await text.fill((await text.inputValue()).replace('Never run this twice', 'Do not forget the account'));
     await instructor.button('Apply').click();
+    await instructor.button('Check the plan').click();
+    await instructor.button('Confirm the plan').click();
+    await instructor.waitForNotebook();
+    await expect(instructor.step(3).getByRole('button', { pressed: true })).toHaveText(['Run', 'web2']);
     await expect(page.locator('[data-saving=saved]')).toBeVisible();
 
     await page.reload();
     await instructor.waitForNotebook();
-    await expect(instructor.step(2)).toContainText('The board says that we are closed.');
-    await expect(instructor.step(3).getByRole('button', { pressed: true })).toHaveText(['Run', 'web2']);
+    await expect(goals.getByRole('checkbox', { name: CLOSED })).toBeChecked();
+    await expect(goals.getByRole('checkbox', { name: /kim/ })).not.toBeChecked();
+    await expect(goals).toContainText('The notice is not empty');
   });
 
-  await test.step('another solution is accepted', async () => {
-    await instructor.button('Try another solution').click();
-    await page.getByLabel('Commands of the other').fill('web1# mkdir /srv/board; echo closed > /srv/board/notice');
-    await instructor.button('Grade').click();
-    await expect(instructor.panel('Another solution')).toContainText(/This solution fails.*kim/);
-    await expectAccessible(page);
-    await instructor.button('This should pass').click();
-    await instructor.waitForNotebook();
-    await expect(instructor.panel('Another solution')).toContainText('This solution passes.');
-    await expect(instructor.step(3)).toContainText('Not checked');
-  });
+  await instructor.button('Hand it out').click();
+  await new ScenarioAuthor(page).expectProof();
+  await expect(page.locator('[data-loose]')).toContainText('web2# useradd kim');
+  await expect(page.getByRole('textbox', { name: 'Link for students' })).toHaveValue(/#labzip=/);
 
-  expect(await instructor.prove()).toBe(true);
-  expect(await instructor.link()).toContain('#labzip=');
-
-  await test.step('its zip opens as the same notebook', async () => {
+  await test.step('its zip opens in the same steps', async () => {
     const download = page.waitForEvent('download');
-    await instructor.saveAs('Zip with solutions');
+    await instructor.button('Save a zip with solutions').click();
     const zip = await readFile(await (await download).path());
     await instructor.button('New or open').click();
     await instructor.importZip(zip);
     await instructor.waitForNotebook();
-    await expect(instructor.step(2)).toContainText('The board says that we are closed.');
+    await expect(goals).toContainText(CLOSED);
     await expect(instructor.button('Discard my edits')).toBeHidden();
   });
 });
@@ -119,13 +134,14 @@ test('misreadings are corrected in the plan, without rewording', async ({ page }
   const buttonAt = (hasText: string, name: string) =>
     plan.getByRole('listitem').filter({ hasText }).getByRole('button', { name, exact: true });
 
-  await page.goto('./studio.html');
-  await instructor.button(/^Paste an exercise/).click();
-  await page.getByLabel('The exercise').fill(MISREAD);
-  await instructor.button('Import').click();
+  await instructor.paste(MISREAD);
+  await instructor.waitForNotebook();
+  await expect(instructor.button('Next: Set it up')).toBeDisabled();
+  await instructor.button('Keep the names').click();
+  await instructor.next('Set it up', 'Build it');
   await instructor.waitForNotebook();
   await expect(plan).toContainText('First choose how step 4 writes its file.');
-  await expect(instructor.button('Confirm the plan and goals')).toBeDisabled();
+  await expect(instructor.button('Confirm the plan')).toBeDisabled();
   await expect(plan.getByLabel('How the file is written').getByRole('button', { pressed: true })).toHaveCount(0);
   await expectAccessible(page);
 
@@ -144,11 +160,8 @@ test('misreadings are corrected in the plan, without rewording', async ({ page }
   await expect(instructor.step(10)).toContainText(/lines\)open\s+Floor 2\s+editors:\S+\s+644/);
 
   await instructor.waitForNotebook();
-  await instructor.button('Confirm the plan and goals').click();
-  await instructor.saveAs('Link');
-  await expect(page.getByRole('group', { name: 'Are the machines named correctly?' })).toBeFocused();
-  await instructor.button('Keep the names').click();
-  await instructor.waitForNotebook();
+  await instructor.button('Confirm the plan').click();
+  await instructor.button('Files').click();
   expect(await instructor.link()).toContain('#labzip=');
 });
 
@@ -183,21 +196,16 @@ const GUESSED = [
   '```sh app1\nsystemctl start job\n```',
 ].join('\n\n');
 
-test('the plan marks guessed machines and unchecked lines, and is confirmed with its goals', async ({ page }) => {
+test('the plan marks guessed machines, and the test names unchecked lines', async ({ page }) => {
   const instructor = new Instructor(page);
   const plan = page.getByRole('group', { name: 'Plan', exact: true });
   const machines = plan.getByRole('group', { name: 'Machines' }).first();
 
-  await page.goto('./studio.html');
-  await instructor.button(/^Paste an exercise/).click();
-  await page.getByLabel('The exercise').fill(GUESSED);
-  await instructor.button('Import').click();
+  await instructor.paste(GUESSED);
+  await instructor.next('Set it up', 'Build it');
   await expect(plan).toBeVisible({ timeout: 120_000 });
-  await instructor.button('Stop').click();
-  await plan.getByRole('button', { name: 'Run again' }).click();
   await instructor.waitForNotebook();
   await expect(plan).toContainText('Where it runs is a guess.');
-  await expect(plan.locator('pre')).toHaveText(/User=kim\s+Nice=5Not checked\s+ExecStart=\S+ infinity$/);
   await expectAccessible(page);
 
   await machines.getByRole('button', { name: 'Several machines' }).click();
@@ -205,9 +213,9 @@ test('the plan marks guessed machines and unchecked lines, and is confirmed with
   await expect(machines.getByRole('button', { pressed: true })).toHaveText(['app1', 'app2']);
   await expect(plan).not.toContainText('Where it runs is a guess.');
   await instructor.waitForNotebook();
-  await expect(plan.getByRole('region', { name: 'Goals' })).toContainText('On app1 and app2, the account kim exists.');
 
-  await instructor.button('Confirm the plan and goals').click();
-  await expect(instructor.panel('Goals')).toBeVisible();
-  await expect(instructor.step(2)).toContainText('Nice=5Not checked');
+  await instructor.button('Confirm the plan').click();
+  await instructor.next('Choose the test');
+  await expect(page.getByRole('list', { name: 'Goals' })).toContainText('On app1 and app2, the account kim exists.');
+  await expect(instructor.panel('What the test leaves open')).toContainText('Nice=5');
 });
