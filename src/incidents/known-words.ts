@@ -1,5 +1,6 @@
 /** Masks a program's words for a report that is passed on. A secret can look like anything, so only what is known is shown. */
 
+import { isIpv4 } from '../network/addresses';
 import { MASK } from './secrets';
 import { isInVocabulary } from './vocabulary';
 
@@ -30,6 +31,18 @@ const BEFORE_SECRET = /(?:pass(?:word|wd|phrase)?|pwd?|secret|token|key|pin|comm
 const CONTINUATION =
   /^(?:is|was|has|had|for|of|to|in|on|from|and|or|not|must|file|authentication|expired|required|failed|timeout|timed|loss|lost|[-:=])$/i;
 
+/** A message about a password may have it anywhere, so only the words below stay after one of these. */
+const ABOUT_PASSWORD =
+  /(?<![a-z])(?:pass(?:word|wd|phrase|code)?s?|pwd?|secret|pin|community|credentials?|identified)(?![a-z])/i;
+/** After these, a password may follow the account's name. */
+const ABOUT_LOGIN = /^(?:log(?:in|on)|auth|authenticat\w+|user(?:name)?|account)$/i;
+const OUTCOME =
+  /^(?:an?|the|as|at|by|with|no|be|been|user|refused|rejected|denied|invalid|incorrect|wrong|missing|empty|mismatch)$/i;
+/** An option whose value is the next word. `-p` is a password for many programs. */
+const OPTION = /^--?[a-z][\w-]*$/i;
+/** `root:secret` and `admin/123`, but not a path or an instance's number. */
+const PAIR = /^[a-z][\w-]*[:/][^:/]+$/i;
+
 /** `name="two words"` is one word. */
 const WORD = /[^\s="']+=(?:"[^"]*"|'[^']*')\S*|\S+/g;
 const PUNCTUATED = /^(["'`([{<]{0,3})(.*?)(["'`)\]}>,.;:!?]{0,4})$/s;
@@ -38,13 +51,28 @@ const PUNCTUATED = /^(["'`([{<]{0,3})(.*?)(["'`)\]}>,.;:!?]{0,4})$/s;
 export function withKnownWords(text: string, names: ReadonlySet<string>): string {
   let previous = '';
   let awaitsSecret = false;
+  let followsPassword = false;
+  let followsLogin = false;
+  const isAboutPassword = ABOUT_PASSWORD.test(text);
 
-  return text.replace(WORD, (whole) => {
+  return text.replace(WORD, (whole, at: number) => {
     const [, opening = '', word = '', closing = ''] = PUNCTUATED.exec(whole) ?? [];
-    const isSuspect = awaitsSecret && !CONTINUATION.test(word);
+    const isPlain =
+      word === '' ||
+      CONTINUATION.test(word) ||
+      [OUTCOME, ABOUT_PASSWORD, ABOUT_LOGIN].some((words) => words.test(word));
+    const isSetApart = /["'`]/.test(opening) || PAIR.test(word) || /^\d+$/.test(word);
+    const isInSecretPlace =
+      followsPassword ||
+      (isAboutPassword && (isSetApart || /^\s+(?:is|was|as)\s/.test(text.slice(at + whole.length)))) ||
+      (followsLogin && (isSetApart || /^(?:with|using|and|\/)$/i.test(previous))) ||
+      (OPTION.test(previous) && !OPTION.test(word) && !isIpv4(word));
+    const isSuspect = (awaitsSecret && !CONTINUATION.test(word)) || (isInSecretPlace && !isPlain && !names.has(word));
     const isNumber = /^\d{1,7}$/.test(word) && BEFORE_NUMBER.test(previous);
     // "The password is X", and "key = X"
     awaitsSecret = BEFORE_SECRET.test(word) || (awaitsSecret && /^(?:is|was|[:=]?)$/.test(word));
+    followsPassword ||= ABOUT_PASSWORD.test(word) && !word.includes('=');
+    followsLogin ||= ABOUT_LOGIN.test(word);
     previous = word;
 
     if (isSuspect || word === '') return isSuspect || whole.length > 3 ? MASK : whole;

@@ -14,8 +14,12 @@ export interface ResourceState {
   readonly condition: 'sound' | 'stopped' | 'explained' | 'unpromoted' | 'failed' | 'blocked' | 'unmanaged';
   /** A status shows it as a clone or a fence device. Null if its layout hides clones. */
   readonly mayRunTwice?: boolean | null;
-  /** The bundle that a pasted status lists it under. */
+  /** The bundle that a status lists it under. */
   readonly bundle?: string;
+  /** It is a replica with an address, or that address itself. */
+  readonly hasAddress?: boolean;
+  /** Its own lines, where the status is text. */
+  readonly sources?: readonly Source[];
   /** The clone that a pasted status lists it under. `isWhole`: it stands for all that is cloned, which may be a group. */
   readonly clone?: { readonly id: string; readonly isWhole: boolean };
   /** The nodes on which a failure is recorded. */
@@ -37,6 +41,8 @@ export interface ClusterState {
     readonly condition: 'online' | 'pending' | 'offline' | 'unclean' | 'standby' | 'standby-on-fail' | 'maintenance';
     /** A status shows it as a remote or guest node. */
     readonly isRemote?: boolean;
+    /** Its own line, where the status is text. */
+    readonly sources?: readonly Source[];
   }[];
   readonly resources: readonly ResourceState[];
   /** Recorded failures of resources that a cut-off status doesn't list. */
@@ -48,6 +54,16 @@ export interface ClusterState {
 
 export const isDown = ({ places, condition }: ResourceState): boolean =>
   places.length === 0 && ['stopped', 'failed', 'blocked'].includes(condition);
+
+const withoutNumber = (id: string) => id.replace(/-\d+$/, '');
+
+/** A stopped replica of a bundle that runs others. As with a clone's instance, that is no outage. */
+export const isSpareReplica = ({ id, bundle, condition }: ResourceState, all: readonly ResourceState[]): boolean =>
+  bundle !== undefined &&
+  condition === 'stopped' &&
+  all.some(
+    (other) => other.bundle === bundle && other.places.length > 0 && withoutNumber(other.id) === withoutNumber(id),
+  );
 
 function nodeCondition({
   online,

@@ -2,7 +2,7 @@
 
 import type { MonitorStatus } from '../files/crm-mon';
 import { say } from '../pasted/messages';
-import { type ClusterState, isDown, type ResourceState } from './cluster-state';
+import { type ClusterState, isDown, isSpareReplica, type ResourceState } from './cluster-state';
 import type { Statement } from './statement';
 import { type Disagreement, inOrder, isDatedBefore } from './views';
 
@@ -39,7 +39,9 @@ function isListed({ id, clone }: Outage, resources: readonly ResourceState[]): b
   const entries = resources.filter((listed) => listed.clone?.id === clone.id);
   const namesMembers = entries.some((listed) => !listed.clone?.isWhole);
 
-  return entries.length > 0 && (clone.isWhole || !namesMembers);
+  const runsWhole = entries.some((listed) => listed.clone?.isWhole && listed.places.length > 0);
+
+  return entries.length > 0 && (clone.isWhole || !namesMembers || runsWhole);
 }
 
 /** A resource that was deleted, or that the last status hides, may never have recovered. */
@@ -71,7 +73,10 @@ export function withEarlierOutages(
       const lack = lackOf(resource);
       const lasts = lasting.some((each) => each.id === resource.id && lackOf(each) === lack);
 
-      return lack && !lasts && !runsInAnotherView(resource, state, disagreements)
+      return lack &&
+        !lasts &&
+        !isSpareReplica(resource, state.resources) &&
+        !runsInAnotherView(resource, state, disagreements)
         ? { id: resource.id, clone: resource.clone, lack, state }
         : [];
     }),

@@ -89,6 +89,8 @@ export const eventsOf = ({ cause, events }: Episode): readonly StoryEvent[] => (
 
 /** Joins the recovery from a split brain to the loss that began it. Whatever happened between them stays apart. */
 function joinedBy(episodes: Episode[], { loss, finding }: SplitBrain): Episode[] {
+  if (!finding) return episodes;
+
   const split = episodes.find((episode) => eventsOf(episode).includes(loss));
   const recovery = episodes.find((episode) => eventsOf(episode).includes(finding));
   if (!split || !recovery || split === recovery) return episodes;

@@ -1,6 +1,6 @@
 /** The state when the files end, and what is still wrong then. */
 
-import { NEVER } from '../evidence/source';
+import { NEVER, type Source } from '../evidence/source';
 import type { LogFacts } from '../logs/facts';
 import { isAttempted, ofKind, type StoryEvent } from '../story/events';
 import { causedBy, nodeInMode } from './causes';
@@ -49,6 +49,8 @@ export function recordedState(state: ClusterState): FinalState {
   const { sources, nodes: all, resources, dc } = state;
   const isQuorate = state.isQuorate !== false;
   const say = (words: Parameters<typeof statement>[0]) => statement(words, sources);
+  const linesOf = (named: readonly { readonly sources?: readonly Source[] }[]) =>
+    named.flatMap((each) => each.sources ?? sources);
   const explained = (asWanted: boolean) =>
     state.explanations
       .filter(({ isDisabled }) => isDisabled === asWanted)
@@ -60,12 +62,19 @@ export function recordedState(state: ClusterState): FinalState {
     .map(({ name }) => name);
   const unseen = all.map(({ name }) => name).filter((name) => !online.includes(name));
   const isPartial = !isQuorate && unseen.length > 0;
-  const places = resources.flatMap(({ id, places: own }) =>
-    own.map(({ node, role }) => ({ resource: id, node, role, sources })),
+  const places = resources.flatMap((resource) =>
+    resource.places.map(({ node, role }) => ({ resource: resource.id, node, role, sources: linesOf([resource]) })),
   );
   const end = [
     ...(isQuorate || dc === null ? [] : [say(({ t, nodes }) => t.seenBy(nodes([dc])))]),
-    ...(online.length > 0 ? [say(({ t, nodes }) => t.online(nodes(online), online.length > 1))] : []),
+    ...(online.length > 0
+      ? [
+          statement(
+            ({ t, nodes }) => t.online(nodes(online), online.length > 1),
+            linesOf(all.filter(({ name }) => online.includes(name))),
+          ),
+        ]
+      : []),
     ...placements(places),
     ...explained(true),
   ];
@@ -73,7 +82,15 @@ export function recordedState(state: ClusterState): FinalState {
   const each = (
     names: readonly string[],
     words: 'blocked' | 'unmanaged' | 'stopped' | 'stoppedHere' | 'notPromoted',
-  ) => (names.length > 0 ? [say(({ t, list }) => t[words](list(names), names.length > 1))] : []);
+  ) =>
+    names.length > 0
+      ? [
+          statement(
+            ({ t, list }) => t[words](list(names), names.length > 1),
+            linesOf(resources.filter(({ id }) => names.includes(id))),
+          ),
+        ]
+      : [];
   const withFailures = resources.filter(({ failedOn }) => failedOn.length > 0);
   const wrong = [
     ...(state.isInMaintenance
@@ -93,11 +110,11 @@ export function recordedState(state: ClusterState): FinalState {
           ),
         ]),
     ...(isPartial ? [say(({ t, nodes }) => t.unseen(nodes(unseen)))] : []),
-    ...all.flatMap(({ name, condition }) => {
+    ...all.flatMap(({ name, condition, sources: own = sources }) => {
       // The maintenance of the whole cluster extends to each node, and ends with another command.
       if (condition === 'online' || (condition === 'maintenance' && state.isInMaintenance)) return [];
-      if (condition === 'standby' || condition === 'maintenance') return nodeInMode(condition, name, sources);
-      const told = say(({ t, nodes }) => t.node[condition](nodes([name])));
+      if (condition === 'standby' || condition === 'maintenance') return nodeInMode(condition, name, own);
+      const told = statement(({ t, nodes }) => t.node[condition](nodes([name])), own);
       return condition === 'offline' ? causedBy('node-offline', told) : told;
     }),
     ...explained(false),
@@ -107,7 +124,7 @@ export function recordedState(state: ClusterState): FinalState {
     ...each(state.isInMaintenance ? [] : having('unmanaged'), 'unmanaged').map((told) => causedBy('unmanaged', told)),
     ...withFailures
       .filter(({ condition }) => condition === 'failed')
-      .map(({ id, failedOn }) => say(({ t, nodes }) => t.failed(id, nodes(failedOn)))),
+      .map((each) => statement(({ t, nodes }) => t.failed(each.id, nodes(each.failedOn)), linesOf([each]))),
     ...[...withFailures.filter(({ condition }) => condition !== 'failed'), ...(state.unlisted ?? [])].map(
       ({ id, failedOn, failureSources }) =>
         statement(

@@ -13,6 +13,7 @@ import { gather } from '../story/gather';
 import { storyMessages } from '../story/messages';
 import { causedBy } from './causes';
 import { type ClusterState, stateOf } from './cluster-state';
+import { reviewConf } from './conf-review';
 import { unreadResult, withDoubt } from './doubts';
 import { durationsOf } from './durations';
 import { withEarlierOutages } from './earlier-outages';
@@ -22,7 +23,8 @@ import { EXCERPT_LINES_MAX, lineAccount } from './line-account';
 import { beginsWithNodeAway, lossBefore } from './member-lists';
 import type { Outage } from './outage';
 import { availabilityOf, serviceTest } from './outages';
-import { missingFencing } from './split-brain-text';
+import { overlapsOf } from './overlaps';
+import { missingFencing, splitBrainRemains } from './split-brain-text';
 import { splitBrainsOf } from './split-brains';
 import { fallback, type Statement, statement } from './statement';
 import type { Findings } from './summary';
@@ -134,7 +136,11 @@ export function findingsOf(
   const agentOf = (resource: string) =>
     last?.cluster.instancesOf(resource).find((each) => each.kind === 'primitive')?.agent.type;
   const lasting = [...ofKind(events, 'failure'), ...(pasted?.undated ?? [])].filter((each) => !hasStartedSince(each));
-  const splitBrains = splitBrainsOf(events, gathered.runs, facts);
+  const reported = splitBrainsOf(events, gathered.runs, facts);
+  const unreported = overlapsOf({ events, runs: gathered.runs, facts, kinds: narrator.sightings.kinds }).filter(
+    ({ start }) => isService(start.resource) && !reported.some((split) => split.start === start),
+  );
+  const splitBrains = [...reported, ...unreported].sort((a, b) => byTime(a.start, b.start));
   // What is stopped in one view may run in another.
   const down = status && pasted && !views ? withEarlierOutages(status, reading.singleStatuses, disagreements) : [];
   return {
@@ -168,6 +174,10 @@ export function findingsOf(
         : calmOf(reading, state !== undefined),
     end: final.end,
     wrong: [
+      ...splitBrainRemains(
+        splitBrains.filter(({ start }) => isService(start.resource)),
+        isFromLogs,
+      ),
       ...final.wrong,
       ...disagreements.filter((each) => isFromLogs || each !== views).flatMap(possibleDamage),
       ...(isFromLogs ? [...missingQuorum(facts), ...openFailures(events, gathered.runs, facts)] : []),
@@ -179,7 +189,7 @@ export function findingsOf(
     ],
     inventory: reading.contents.pasted.inventory.map(masked),
     drbd: reading.contents.drbd.map(describeDrbd).map(masked),
-    review: reviewOf(reading),
+    review: [...reviewOf(reading), ...(corosync ? reviewConf(corosync.config) : [])],
   };
 }
 

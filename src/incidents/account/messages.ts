@@ -136,7 +136,7 @@ const en = {
   notPromoted: (names: string) => `${names} has no promoted instance.`,
   failed: (names: string, nodes: string) => `${names} has failed on ${nodes}, and has not been recovered.`,
   recordedFailure: (name: string, nodes: string) =>
-    `A failure of ${name} on ${nodes} is still recorded; "pcs resource cleanup ${name}" clears it.`,
+    `A failure of ${name} on ${nodes} is still recorded. Once its cause is gone, "pcs resource cleanup ${name}" clears it.`,
   brokenDevice: (device: string, node: string) =>
     `The fence device ${device} failed to fence ${node}, and these files don’t show it working since.`,
   notConfirmed: (node: string) => `These files don’t show that the cluster confirmed the fencing of ${node}.`,
@@ -162,6 +162,16 @@ const en = {
     proven: (duration: string, time: string) =>
       `This was a split brain: it ran on both nodes ${duration} before the cluster noticed at ${time}.`,
     possible: 'This may have been a split brain, but these files don’t show whether it kept running on both nodes.',
+    promoted: (name: string, node: string, time: string, lost: string) =>
+      `${name} was promoted on ${node} at ${time}, while ${lost} was out of contact.`,
+    possiblyPromoted:
+      'This may have been a split brain, but these files don’t show whether it stayed promoted on both nodes.',
+    unnoticed: (duration: string, isPromotion: boolean) =>
+      `This was a split brain: it ${isPromotion ? 'was promoted' : 'ran'} on both nodes${duration && ` ${duration}`}.`,
+    unlessCloned: (duration: string, _isPromotion: boolean) =>
+      `It ran on both nodes${duration && ` ${duration}`}. That was a split brain, unless it is part of a clone or a bundle, which these files don’t rule out.`,
+    ongoing: (names: string, nodes: string) =>
+      `Last seen active on both ${nodes}: ${names}. The split brain may still be going on.`,
     unfenced: (node: string) =>
       `The cluster took over from ${node}, and these files show no successful fencing then or since. Check stonith-enabled and the fence devices.`,
   },
@@ -301,7 +311,7 @@ const ko: typeof en = {
   notPromoted: (names) => `${names} 리소스에 승격된 인스턴스가 없습니다.`,
   failed: (names, nodes) => `${names} 리소스가 ${nodes}에서 실패했고 아직 복구되지 않았습니다.`,
   recordedFailure: (name, nodes) =>
-    `${nodes}에서 ${name} 리소스가 실패한 기록이 남아 있습니다. "pcs resource cleanup ${name}" 명령으로 지울 수 있습니다.`,
+    `${nodes}에서 ${name} 리소스가 실패한 기록이 남아 있습니다. 원인을 해결한 뒤 "pcs resource cleanup ${name}" 명령으로 지울 수 있습니다.`,
   brokenDevice: (device, node) =>
     `펜스 장치 ${device}의 ${node} 노드 펜싱이 실패했고, 그 뒤에 동작한 기록은 이 파일에 없습니다.`,
   notConfirmed: (node) => `클러스터가 ${node} 노드의 펜싱 완료를 확인했는지는 이 파일에 나오지 않습니다.`,
@@ -327,6 +337,15 @@ const ko: typeof en = {
     proven: (duration, time) =>
       `클러스터가 ${time}에 발견하기까지 ${duration} 동안 두 노드에서 동시에 실행된 스플릿 브레인입니다.`,
     possible: '스플릿 브레인이었을 수 있지만, 두 노드에서 계속 실행되었는지는 이 파일로 알 수 없습니다.',
+    promoted: (name, node, time, lost) =>
+      `${lost} 노드와 연락이 끊긴 상태에서 ${time}에 ${name} 리소스가 ${node}에서 승격되었습니다.`,
+    possiblyPromoted: '스플릿 브레인이었을 수 있지만, 두 노드에서 승격 상태가 유지되었는지는 이 파일로 알 수 없습니다.',
+    unnoticed: (duration, isPromotion) =>
+      `${duration && `${duration} 동안 `}두 노드에서 동시에 ${isPromotion ? '승격된' : '실행된'} 스플릿 브레인입니다.`,
+    unlessCloned: (duration) =>
+      `${duration && `${duration} 동안 `}두 노드에서 동시에 실행되었습니다. 클론이나 번들의 일부가 아니라면 스플릿 브레인이지만, 이 파일로는 구분할 수 없습니다.`,
+    ongoing: (names, nodes) =>
+      `마지막 기록에서 ${nodes} 양쪽에 활성화되어 있던 리소스: ${names}. 스플릿 브레인이 계속되고 있을 수 있습니다.`,
     unfenced: (node) =>
       `클러스터가 ${node} 노드의 리소스를 넘겨받았지만, 그때나 그 뒤에 펜싱이 성공한 기록은 이 파일에 없습니다. stonith-enabled 속성과 펜스 장치를 확인하십시오.`,
   },

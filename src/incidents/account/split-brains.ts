@@ -8,15 +8,22 @@ import { type NodeEvent, ofKind, type ResourceEvent, type StoryEvent } from '../
 export interface SplitBrain {
   /** Of the node that already had the resource. */
   readonly loss: NodeEvent;
-  /** The start on the other side. */
+  /** The start or promotion on the other side. */
   readonly start: Run;
-  readonly finding: ResourceEvent;
-  /** For how long it certainly ran on both nodes; 0 unless the logs of both show that. */
+  /** Null if the scheduler didn't report it. */
+  readonly finding: ResourceEvent | null;
+  /** The logs of both nodes show it in that role at the same time. */
+  readonly isProven: boolean;
+  /** For how long it certainly was. */
   readonly minMs: number;
+  /** The files show no end of it. */
+  readonly isOngoing?: boolean;
+  /** Nothing shows that the resource belongs on one node only. */
+  readonly mayBeCloned?: boolean;
   readonly sources: readonly Source[];
 }
 
-type Suspicion = Pick<SplitBrain, 'loss' | 'start' | 'finding'>;
+type Suspicion = Pick<SplitBrain, 'loss' | 'start'> & { readonly finding: ResourceEvent };
 
 /** Stamps may have whole seconds, and the nodes' clocks are only nearly alike. */
 const SLACK_MS = 2_000;
@@ -47,7 +54,8 @@ export function splitBrainsOf(events: readonly StoryEvent[], runs: readonly Run[
       if (!reunion || wasReset(suspicion, events) || !bothKeptIt(suspicion, own, facts)) continue;
 
       const sources = [...start.sources, ...finding.sources, ...reunion];
-      return { ...suspicion, minMs: provenMs(suspicion, own, facts), sources };
+      const minMs = provenMs(suspicion, own, facts);
+      return { ...suspicion, isProven: minMs >= 1_000, minMs, sources };
     }
     return [];
   });

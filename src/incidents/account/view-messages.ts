@@ -25,6 +25,8 @@ const en = {
   pastSplitBrain: 'That was a split brain.',
   possiblePastSplitBrain: 'If both statuses held at the same time, that was a split brain.',
   unlessCloned: 'A listing by node doesn’t show clones. For any other resource, that points to a split brain.',
+  unlessIndependent:
+    'That is harmless for a bundle’s replica, unless it has an address or storage of its own. The statuses don’t show that.',
   seenFrom: (viewer: string, text: string) => `Seen from ${viewer}: ${text}`,
   accordingTo: (place: string, text: string) => `According to ${place}: ${text}`,
   separate: (viewers: string) =>
@@ -64,6 +66,8 @@ const ko: typeof en = {
   pastSplitBrain: '스플릿 브레인이었습니다.',
   possiblePastSplitBrain: '두 출력이 같은 시점의 상태라면 스플릿 브레인이었습니다.',
   unlessCloned: '노드별 목록에는 클론 여부가 나오지 않습니다. 클론이 아닌 리소스라면 스플릿 브레인일 수 있습니다.',
+  unlessIndependent:
+    '번들의 레플리카에 고유한 주소나 스토리지가 없다면 문제가 되지 않습니다. 상태 출력으로는 이를 알 수 없습니다.',
   seenFrom: (viewer, text) => `${viewer}에서 본 상태: ${text}`,
   accordingTo: (place, text) => `${place} 기준: ${text}`,
   separate: (viewers) =>

@@ -43,7 +43,7 @@ function doubledIn({ views, difference }: Disagreement) {
   if (difference === 'state') return [];
 
   const places = views.flatMap(({ state }) =>
-    state.resources.flatMap(({ id, bundle, places: own, mayRunTwice }) =>
+    state.resources.flatMap(({ id, bundle, places: own, mayRunTwice, hasAddress }) =>
       own
         .filter(({ role }) => role === 'promoted' || !mayRunTwice)
         .map(({ node, role }) => ({
@@ -52,7 +52,8 @@ function doubledIn({ views, difference }: Disagreement) {
           state,
           node,
           role,
-          mayBeClone: role === 'running' && mayRunTwice === null,
+          mayBeClone: role === 'running' && (mayRunTwice === null || (bundle !== undefined && !hasAddress)),
+          isReplica: bundle !== undefined,
         })),
     ),
   );
@@ -106,13 +107,16 @@ function disagreementStatements(disagreement: Disagreement, isPast: boolean): St
   if (areStrangers(views))
     return [opening, ...dating, ...partitions, statement(({ language }) => viewMessages[language].strangers, sources)];
 
-  const alike = Map.groupBy(doubledIn(disagreement), ({ role, where, mayBeClone }) => `${role} ${where} ${mayBeClone}`);
+  const alike = Map.groupBy(
+    doubledIn(disagreement),
+    ({ role, where, mayBeClone, isReplica }) => `${role} ${where} ${mayBeClone} ${mayBeClone && isReplica}`,
+  );
   const doubled = [...alike.values()].map((same) => {
-    const [{ role, where, mayBeClone }] = same;
+    const [{ role, where, mayBeClone, isReplica }] = same;
     const told = statement(({ language, nodes, list }) => {
       const t = viewMessages[language];
       const seen = t[role === 'promoted' ? 'promotedTwice' : 'doubled'](list(same.map(({ id }) => id)), nodes(where));
-      if (mayBeClone) return `${seen} ${t.unlessCloned}`;
+      if (mayBeClone) return `${seen} ${isReplica ? t.unlessIndependent : t.unlessCloned}`;
       if (isPast) return `${seen} ${isProvenSplit(disagreement) ? t.pastSplitBrain : t.possiblePastSplitBrain}`;
       return `${seen} ${isProvenSplit(disagreement) ? t.splitBrain : t.possibleSplitBrain}`;
     }, sources);
@@ -121,11 +125,15 @@ function disagreementStatements(disagreement: Disagreement, isPast: boolean): St
   return [opening, ...dating, ...partitions, ...doubled];
 }
 
-/** A split is past once later statuses have replaced all of its views. */
+/** A split is past once later statuses have replaced all of its views, or one of them shows its sides together. */
 export function viewStatements(disagreements: readonly Disagreement[]): Statement[] {
   const standing = disagreements.flatMap(({ isCurrent, views }) => (isCurrent ? views.map(({ state }) => state) : []));
-  const isPast = ({ difference, views }: Disagreement) =>
-    difference === 'partitions' && !views.some(({ state }) => standing.includes(state));
+  const isReunited = (views: readonly View[]) =>
+    standing.some((state) => views.every(({ viewer }) => membersOf(state).includes(viewer)));
+  const isPast = ({ difference, views, isCurrent }: Disagreement) =>
+    difference === 'partitions' &&
+    !isCurrent &&
+    (isReunited(views) || !views.some(({ state }) => standing.includes(state)));
 
   return disagreements.flatMap((each) => disagreementStatements(each, isPast(each)));
 }
@@ -179,7 +187,7 @@ export function viewedState(disagreement: Disagreement): FinalState {
     if (difference === 'state') return t.unordered;
 
     const sentences = isProvenSplit(disagreement)
-      ? [t.separate(namesOf(views, disagreement, words)), isDoubled && t.stopOneSide]
+      ? [t.separate(words.nodes(views.map(({ viewer }) => viewer))), isDoubled && t.stopOneSide]
       : [t.possiblySeparate, isDoubled && t.checkBothSides];
     return sentences.filter(Boolean).join(' ');
   }, sourcesOf(views));

@@ -20,7 +20,7 @@ export interface Disagreement {
   readonly apartMs: number | null;
   /** `partitions`: each shows one of its own. A change may explain other `members`, or another `state` of the same. */
   readonly difference: 'partitions' | 'members' | 'state';
-  /** The viewers don't tell the statuses apart, so these go by their places in the files. */
+  /** It isn't known which nodes printed the statuses, or that doesn't tell them apart. They go by their places in the files. */
   readonly isAnonymous: boolean;
   /** No later status differs. */
   readonly isCurrent: boolean;
@@ -170,7 +170,7 @@ function splitAtEnd(statuses: readonly MonitorStatus[]): Disagreement | null {
   if (sides.length === 1) return null;
 
   const difference = sides.some(({ state }) => state.isStarting) ? 'members' : 'partitions';
-  return { ...viewsOf(sides), difference, isAnonymous: false, isCurrent: true };
+  return { ...viewsOf(sides), difference, isAnonymous: !sides.every(showsItsNode), isCurrent: true };
 }
 
 /** The latest split. A later look at one side doesn't undo what statuses of one moment have proved, so that comes before it. */

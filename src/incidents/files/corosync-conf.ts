@@ -1,10 +1,18 @@
 /** What an account needs of corosync.conf. */
 
-import { ConfigSyntaxError, lastValue, parseCorosyncConf, sectionsOf, valueUnder } from '../../corosync/config';
+import {
+  ConfigSyntaxError,
+  type CorosyncConfig,
+  lastValue,
+  parseCorosyncConf,
+  sectionsOf,
+  valueUnder,
+} from '../../corosync/config';
 import { IncidentError } from '../problems';
 import type { TextFile } from './unpack';
 
 export interface CorosyncSettings {
+  readonly config: CorosyncConfig;
   readonly cluster: string | null;
   /** The nodes' names by their ids. */
   readonly names: ReadonlyMap<string, string>;
@@ -24,6 +32,7 @@ export function readCorosyncConf({ path, text }: TextFile): CorosyncSettings {
     const totem = (key: string) => valueUnder(config, ['totem'], key);
     const extra = Math.max(0, nodes.length - 2) * Number(totem('token_coefficient') ?? COEFFICIENT_MS);
     return {
+      config,
       cluster: totem('cluster_name') ?? null,
       names: new Map(
         nodes.map((node, at) => [

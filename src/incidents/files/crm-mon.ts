@@ -121,8 +121,15 @@ export function readMonitorStatus(
     .filter(({ name }) => name === 'resource');
   const byId = Map.groupBy(instances, ({ attributes }) => (attributes.id ?? '').replace(/:\d+$/, ''));
   const cloned = new Set(items('resources').flatMap((each) => (each.name === 'clone' ? [...walk(each)] : [])));
+  const bundles = new Map(
+    items('resources')
+      .filter(({ name }) => name === 'bundle')
+      .flatMap((bundle) => [...walk(bundle)].map((each) => [each, bundle.attributes.id] as const)),
+  );
   const resources = [...byId].map(([id, own]) => ({
     ...resourceOf(id, own, failures, lost),
+    bundle: bundles.get(own[0]),
+    hasAddress: own.some(({ attributes }) => attributes.resource_agent?.endsWith(':IPaddr2')),
     mayRunTwice: own.some((each) => cloned.has(each) || each.attributes.resource_agent?.startsWith('stonith:')),
   }));
   const isStarting = summary('current_dc').present === 'false' && lost.length === nodes.length;

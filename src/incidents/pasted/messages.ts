@@ -77,7 +77,11 @@ const en = {
   wasUnpromoted: (status: string, names: string) =>
     `${status} shows no promoted instance of ${names}. It does not show for how long.`,
   hadNoQuorum: 'Its partition had no quorum, and it does not show what ran outside that partition.',
-  unlistedAtEnd: (names: string) => `The last status does not show the state of ${names}.`,
+  unlistedAtEnd: (names: string) =>
+    `The last status doesn’t list ${names} by name. That may mean deleted, hidden, or shown under another name.`,
+  spareReplicas: (names: string) => `These replicas are stopped, while others of the same bundle run: ${names}.`,
+  omittedFailures:
+    'The last status has no header and lists no failures, so it doesn’t show whether the earlier ones were cleaned up or left out. Check with "crm_mon -1rf".',
   nothingDownAtEnd: 'No enabled resource that the last status lists is down.',
 };
 
@@ -154,7 +158,11 @@ const ko: typeof en = {
   wasDown: (status, names) => `${status}에서 ${names} 리소스는 중지 또는 실패 상태였습니다. 그 기간은 알 수 없습니다.`,
   wasUnpromoted: (status, names) => `${status}에는 ${names}의 승격된 인스턴스가 없었습니다. 그 기간은 알 수 없습니다.`,
   hadNoQuorum: '쿼럼이 없는 파티션의 출력이므로 그 파티션 밖에서 무엇이 실행되었는지는 알 수 없습니다.',
-  unlistedAtEnd: (names) => `마지막 상태 출력에는 ${names} 리소스의 상태가 나오지 않습니다.`,
+  unlistedAtEnd: (names) =>
+    `마지막 상태 출력에는 ${names} 리소스의 이름이 나오지 않습니다. 삭제되었거나, 숨겨졌거나, 다른 이름으로 표시된 것일 수 있습니다.`,
+  spareReplicas: (names) => `같은 번들의 다른 레플리카는 실행 중이지만 다음 레플리카는 중지되어 있습니다: ${names}.`,
+  omittedFailures:
+    '마지막 상태 출력에는 머리글과 실패 기록이 없어, 앞선 실패가 정리된 것인지 생략된 것인지 알 수 없습니다. "crm_mon -1rf"로 확인하십시오.',
   nothingDownAtEnd: '마지막 상태 출력에 나온 리소스 중 비활성화한 것 외에는 중단된 것이 없습니다.',
 };
 

@@ -191,12 +191,14 @@ function departuresOf(facts: LogFacts): Departure[] {
             if ((gone.get(node)?.time ?? NEVER) < time - SAME_MEMBERSHIP_WINDOW_MS) join(node);
         } else if (fact.kind === 'peer' && fact.isMember) join(fact.node);
         else if (fact.kind === 'peer') {
-          // Without corosync's own lines, only the scheduler's verdict or a fencing tells a loss from leaving in good order.
+          // Without corosync's own lines, only the scheduler's verdict, a fencing or the other side's log tells a loss from leaving in good order.
           const hasRing = near().some(({ kind }) => kind === 'ring');
           const isUnnamed = failedIds().some((id) => !facts.names.has(id));
           leave(
             fact.node,
-            (isUnnamed || hasLostToken(facts, witness, time) || (!hasRing && wasUnclean(facts, fact.node, time))) &&
+            (isUnnamed ||
+              hasLostToken(facts, witness, time) ||
+              (!hasRing && (wasUnclean(facts, fact.node, time) || isMutual(facts, fact)))) &&
               !wasShutDown(facts, fact.node, time),
           );
         }
@@ -228,6 +230,13 @@ function wasUnclean(facts: LogFacts, node: string, time: number): boolean {
     ].some((each) => each.node === node)
   );
 }
+
+/** A node that leaves in good order doesn't go on to log the loss of its peer. */
+const isMutual = (facts: LogFacts, { node, witness, time }: Fact<'peer'>) =>
+  !wasShutDown(facts, witness, time) &&
+  between(facts.of('peer'), time - SAME_MEMBERSHIP_WINDOW_MS, time + SAME_MEMBERSHIP_WINDOW_MS).some(
+    (each) => each.witness === node && each.node === witness && !each.isMember,
+  );
 
 function wasShutDown(facts: LogFacts, node: string, time: number): boolean {
   const asked = between(facts.of('shutdown'), time - SHUTDOWN_MS, time + SAME_MEMBERSHIP_WINDOW_MS).findLast(

@@ -64,18 +64,101 @@ test('an unrelated failure during the split stays an incident of its own', async
 
 test.each([
   ['the lost node stopped the resource', { onA: [ran(101, 'stop', 'a')] }],
-  ['the lost node booted', { onA: ['300 kernel Linux version 5.14.0'] }],
   [
     'the lost node was fenced',
     { onB: ["101 pacemaker-fenced Operation 'reboot' targeting a by b for pacemaker-controld.7@b: OK (complete)"] },
   ],
-  ['the node had long been back', { backAt: 150 }],
   ['the start came before the loss', { startAt: 50 }],
   ['the start came after the return', { backAt: 350, startAt: 360 }],
 ])('the finding is not traced to the loss if %s', async (_, changes) => {
   const files = split(changes);
   expect(await firstCauses(files)).toHaveLength(2);
   expect(await summaryOf(...files)).not.toContain('split brain');
+});
+
+test.each([
+  ['the lost node booted', { onA: ['300 kernel Linux version 5.14.0'] }, 'may have been a split brain'],
+  ['the node had long been back', { backAt: 150 }, 'It ran on both nodes for at least 4 min 58 s.'],
+])('the takeover is told apart from the finding if %s', async (_, changes, told) => {
+  const files = split(changes);
+  const summary = await summaryOf(...files);
+
+  expect(await firstCauses(files)).toHaveLength(2);
+  expect(summary).toContain(told);
+  expect(summary).not.toContain('before the cluster noticed');
+});
+
+const idle = (time: number) => `${time} pacemaker-controld State transition S_TRANSITION_ENGINE -> S_IDLE`;
+const planned = (time: number, action: string) => `${time} pacemaker-schedulerd Actions: ${action} ( b )`;
+
+/** The log of a side that never sees the other again. */
+const apart = (node: string, peer: string, before: string[], after: string[]) =>
+  log(node, [idle(0), ...before, `100 pacemaker-controld Node ${peer} state is now lost`, ...after].join('\n'));
+
+const tookOver = apart('b', 'a', [], [planned(101, 'Start web'), ran(102, 'start', 'b'), idle(200)]);
+
+test('a split brain that has not healed is named, and is still wrong', async () => {
+  const summary = await summaryOf(apart('a', 'b', [ran(1, 'start', 'a')], [idle(160)]), tookOver);
+
+  expect(summary).toContain('This was a split brain: it ran on both nodes for at least 57 s.');
+  expect(summary).toContain('Last seen active on both a and b: web.');
+  expect(summary).toContain('Data that both sides wrote then may be damaged');
+});
+
+test('a split brain that one side has ended leaves only the warning about data', async () => {
+  const summary = await summaryOf(apart('a', 'b', [ran(1, 'start', 'a')], [ran(130, 'stop', 'a')]), tookOver);
+
+  expect(summary).toContain('This was a split brain: it ran on both nodes for at least 27 s.');
+  expect(summary).toContain('may be damaged');
+  expect(summary).not.toContain('Last seen active');
+});
+
+test('a log that ends before the takeover leaves a split brain possible', async () => {
+  const summary = await summaryOf(apart('a', 'b', [ran(1, 'start', 'a')], []), tookOver);
+
+  expect(summary).toContain('may have been a split brain');
+  expect(summary).not.toMatch(/This was a split brain|may be damaged/);
+});
+
+test.each([
+  ['stopped it in time', apart('a', 'b', [ran(1, 'start', 'a')], [ran(101, 'stop', 'a'), idle(160)])],
+  ['had crashed', log('a', [idle(0), ran(1, 'start', 'a'), '150 kernel Linux version 5.14.0'].join('\n'))],
+])('a takeover from a node that %s is no split brain', async (_, lost) => {
+  expect(await summaryOf(lost, tookOver)).not.toContain('split brain');
+});
+
+test('a clone may start on both sides, but not be promoted on both', async () => {
+  const onA = apart('a', 'b', [ran(1, 'start', 'a', 'db'), ran(2, 'promote', 'a', 'db')], [idle(160)]);
+  const started = [planned(101, 'Start db:1'), ran(102, 'start', 'b', 'db')];
+
+  expect(await summaryOf(onA, apart('b', 'a', [], [...started, idle(200)]))).not.toContain('split brain');
+  expect(await summaryOf(onA, apart('b', 'a', [], [...started, ran(104, 'promote', 'b', 'db'), idle(200)]))).toContain(
+    'db was promoted on b at 10:01:44, while a was out of contact. This was a split brain: it was promoted on both nodes',
+  );
+});
+
+test('a clone that one partition promoted on two nodes may be promoted twice', async () => {
+  const promoted = (node: string) => [ran(1, 'start', node, 'db'), ran(2, 'promote', node, 'db')];
+  const again = [ran(102, 'demote', 'b', 'db'), ran(104, 'promote', 'b', 'db'), idle(200)];
+
+  const summary = await summaryOf(apart('a', 'b', promoted('a'), [idle(160)]), apart('b', 'a', promoted('b'), again));
+
+  expect(summary).not.toContain('split brain');
+});
+
+test('a second split brain within the hour is told too', async () => {
+  const again = (node: string, peer: string) => [
+    `900 pacemaker-controld Node ${peer} state is now lost`,
+    `1200 pacemaker-controld Node ${peer} state is now member`,
+    ran(1201, 'stop', node),
+  ];
+  const onB = [...again('b', 'a'), ran(902, 'start', 'b'), foundTwice(1201, 'web')];
+
+  const summary = await summaryOf(...split({ onA: again('a', 'b'), onB }));
+
+  expect(summary).toContain('before the cluster noticed at 10:06:41');
+  expect(summary).toContain('before the cluster noticed at 10:20:01');
+  expect(summary).toContain('may be damaged');
 });
 
 test('"Still wrong" refers to the findings of the review', async () => {

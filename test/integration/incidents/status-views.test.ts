@@ -123,7 +123,8 @@ test('what is stopped in the last view, and runs in another, is not called down'
 
   const account = await pasted(status({ ...A, online: 'a b', away: 'c' }), cutOff.replace('with q', 'WITHOUT q'));
 
-  expect(account).toContain('Seen from a: vip is running on a.');
+  expect(account).toContain('According to pasted.txt:2: vip is running on a.');
+  expect(account).not.toContain('Seen from a');
   expect(account).toContain('One partition has c, without quorum.');
   expect(account).not.toMatch(/split brain|shows vip as stopped/);
 });
@@ -430,7 +431,7 @@ test('what only earlier statuses show as stopped is told once, in either order',
     expect(account.match(/An earlier status shows vip as stopped or failed\./g)).toHaveLength(1);
     expect(account).toContain('No enabled resource that the last status lists is down.');
     expect(account).not.toContain('An earlier outage would not show');
-    expect(account).not.toContain('does not show the state');
+    expect(account).not.toContain('by name');
   }
 });
 
@@ -439,7 +440,7 @@ test('a stopped resource that the last status lacks is not told as repaired', as
 
   const account = await pasted(on('a', { ...BOTH, resources: STOPPED }), on('a', { ...LATER, resources: other }));
 
-  expect(account).toContain('The last status does not show the state of vip.');
+  expect(account).toContain('The last status doesn’t list vip by name.');
 });
 
 test('a cloned group is recognised whether a status lists it whole or by its members', async () => {
@@ -454,7 +455,7 @@ test('a cloned group is recognised whether a status lists it whole or by its mem
     const account = await pasted(on('a', { ...BOTH, resources: before }), on('a', { ...LATER, resources: after }));
 
     expect(account).toMatch(/An earlier status shows (locking|dlm) as stopped or failed\./);
-    expect(account).not.toContain('does not show the state');
+    expect(account).not.toContain('by name');
   }
 });
 
@@ -466,7 +467,7 @@ test('one member of a cloned group does not stand for another', async () => {
   for (const last of [dlm, `${dlm}\n     Stopped: [ b ]`]) {
     const account = await pasted(on('a', { ...BOTH, resources: both }), on('a', { ...LATER, resources: last }));
 
-    expect(account).toContain('The last status does not show the state of lvmlockd.');
+    expect(account).toContain('The last status doesn’t list lvmlockd by name.');
   }
 });
 
@@ -564,6 +565,78 @@ test('a bundle that is promoted twice within one partition is no split brain', a
 
   expect(account).toContain('show separate partitions');
   expect(account).not.toContain('split brain');
+});
+
+test('the same replica on both sides is a split brain only if it shows an address', async () => {
+  const sides = (address: string) =>
+    [A, B].map((shown) => status({ ...shown, resources: bundle(`Started ${shown.dc}`).replace('-0', `-0${address}`) }));
+
+  const account = await pasted(...sides(''));
+
+  expect(account).toContain(
+    'Shown as running on a and b: redis-bundle-0. That is harmless for a bundle’s replica, unless',
+  );
+  expect(account).not.toMatch(/split brain|may be damaged/);
+  expect(await pasted(...sides(' (10.0.0.5)'))).toContain('That is a split brain.');
+});
+
+test('in XML, other replicas on each side are no split brain', async () => {
+  const replica = (guest: string) =>
+    `<bundle id="web-bundle"><replica><resource id="web" role="Started"><node name="${guest}"/></resource></replica></bundle>`;
+
+  const account = await summaryOf(
+    given('a.xml', xmlStatus('a', 'b', '10:00:00', replica('web-bundle-0'))),
+    given('b.xml', xmlStatus('b', 'a', '10:00:04', replica('web-bundle-1'))),
+  );
+
+  expect(account).toContain('separate partitions');
+  expect(account).not.toContain('split brain');
+});
+
+test('a bundle is down only if none of its replicas runs', async () => {
+  const some = await pasted(status({ ...BOTH, resources: bundle('Started a', 'Stopped') }));
+
+  expect(some).toContain('while others of the same bundle run: redis-bundle-1.');
+  expect(some).not.toContain('as stopped or failed');
+  expect(await pasted(status({ ...BOTH, resources: bundle('Stopped', 'Stopped') }))).toContain('as stopped or failed');
+});
+
+test('a split is past once one side shows both together, however soon', async () => {
+  const account = await pasted(on('a', A), on('b', B), on('a', { ...BOTH, at: '10:00:20' }));
+
+  expect(account).toContain('That was a split brain.');
+  expect(account).not.toContain('That is a split brain.');
+});
+
+test('a repeated list without the failure may follow a cleanup, or be a quotation', async () => {
+  const failure = `Failed Actions:\n* vip_monitor_10000 on a 'not running' (7): call=9, status=complete, exec=0ms\n`;
+  const again = '\nNow:\nOnline: [ a b ]\n vip\t(ocf::heartbeat:IPaddr2):\tStarted a\n';
+
+  const account = await pasted(status(BOTH), failure, again);
+
+  expect(account).toContain('doesn’t show whether the earlier ones were cleaned up or left out');
+  expect(account).not.toMatch(/is still recorded|no remaining problem/);
+});
+
+test('a member of a cloned group runs where the last status shows the group whole', async () => {
+  const dlm = ' Clone Set: c [g]\n     Resource Group: g:0\n         dlm\t(ocf::pacemaker:controld):\tStarted a';
+  const before = `${dlm}\n         lvmlockd\t(ocf::heartbeat:lvmlockd):\tStopped`;
+
+  const account = await pasted(
+    on('a', { ...BOTH, resources: before }),
+    on('a', { ...LATER, resources: `${dlm}\n     Started: [ b ]` }),
+  );
+
+  expect(account).toContain('An earlier status shows lvmlockd');
+  expect(account).not.toContain('by name');
+});
+
+test('a statement about a node or a resource cites its own line', async () => {
+  const { summary } = await storyOf(given('pasted.txt', status({ ...A, resources: STOPPED })));
+  const cited = (start: string) =>
+    summary.flatMap(({ statements }) => statements).find(({ text }) => text.en.startsWith(start))?.evidence[0]?.line;
+
+  expect(['b is offline', 'The status shows vip', 'vip is not running'].map(cited)).toEqual([7, 11, 11]);
 });
 
 test('guest nodes are not members of a partition', async () => {

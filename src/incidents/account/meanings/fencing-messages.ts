@@ -93,6 +93,22 @@ export const fencingMeanings = [
     ko: '장치가 사용 중이어서 DRBD가 해제하지 못했습니다. 그 위에 마운트하거나 활성화한 것을 먼저 중지해야 합니다.',
   },
   {
+    pattern: /quorum\( yes -> no \)/,
+    en: 'The DRBD device lost quorum, because it reached too few of its peers. Until quorum returns, its I/O fails or waits, as on-no-quorum says, and it can’t be promoted.',
+    ko: '연결된 상대 노드가 부족해 DRBD 장치가 쿼럼을 잃었습니다. 쿼럼을 되찾을 때까지 on-no-quorum 설정에 따라 I/O가 실패하거나 대기하고, 승격할 수도 없습니다.',
+  },
+  {
+    pattern: /\bsusp\( 0 -> 1 \)|\bsusp-io\( no -> /,
+    en: 'DRBD suspended its I/O, so whatever used the device had to wait. "drbdsetup status --verbose" shows whether it still waits, and for what: fencing, quorum or current data.',
+    ko: 'DRBD가 I/O를 일시 중단해 장치를 쓰는 프로그램이 대기했습니다. 지금도 대기 중인지와 그 이유(펜싱, 쿼럼, 최신 데이터)는 "drbdsetup status --verbose"로 확인하십시오.',
+  },
+  {
+    pattern: /\bdisk\( \w+ -> Failed \)/,
+    // DRBD 8 passes through this state in every orderly detach too.
+    en: 'DRBD gave up its local disk, after an I/O error or on request. Without it, the data is available only through a peer. Check the kernel’s lines before this one.',
+    ko: 'I/O 오류나 요청에 따라 DRBD가 로컬 디스크를 분리했습니다. 디스크가 없으면 상대 노드를 통해서만 데이터에 접근할 수 있습니다. 바로 앞의 커널 로그를 확인하십시오.',
+  },
+  {
     pattern: /PingAck did not arrive in time|conn\( \w+ -> (?:NetworkFailure|BrokenPipe|Timeout) /,
     unlessAfter: /Split-Brain detected|Unrelated data/,
     en: 'DRBD’s connection to its peer broke. Check the peer and the replication network.',

@@ -17,6 +17,8 @@ test.each([
   ['Timed out waiting to power OFF', 'cuts the power instead'],
   ['Majority of devices lost - surviving on pacemaker', 'two_node'],
   ['Refusing to be Primary while peer is not outdated', 'fence-peer'],
+  ['drbd r0: susp-io( no -> fencing )', 'suspended its I/O'],
+  ['drbd r0/0 drbd0: disk( UpToDate -> Failed )', 'gave up its local disk'],
   ['Corosync main process was not scheduled for 4000 ms', 'consensus'],
 ])('%s is explained for its own situation', (text, words) => {
   expect(meaningsOf([{ text } as LogLine])[0]?.text.en).toContain(words);

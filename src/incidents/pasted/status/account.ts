@@ -1,7 +1,9 @@
 /** Pasted statuses as evidence: the state that the newest shows, and the failures and fencing of all. */
 
 import type { Translated } from '../../../text/translated';
-import { isDown, type ResourceState } from '../../account/cluster-state';
+import { isDown, isSpareReplica, type ResourceState } from '../../account/cluster-state';
+import type { Statement } from '../../account/statement';
+import type { Source } from '../../evidence/source';
 import type { MonitorStatus } from '../../files/crm-mon';
 import { failureEvent, fencingEvent, timeIn } from '../../files/status-events';
 import type { LogLine } from '../../logs/parse';
@@ -76,7 +78,7 @@ export function monitorStatusOf(
   const recorded = newest.failures.map(({ fields, line }) => failureEvent(fields, cite(line), contextOf(newest)));
   const hasNoDc = newest.dc === 'NONE';
   const isStarting = hasNoDc && !newest.nodes.some(({ isOnline }) => isOnline);
-  const resources = isStarting ? [] : resourcesOf(newest, [...recorded, ...newest.failCounts]);
+  const resources = isStarting ? [] : resourcesOf(newest, [...recorded, ...newest.failCounts], cite);
   const warnings = newest.warnings.map(({ text }) => say((t) => t.warning(secrets.quote(text))));
   const state = {
     time,
@@ -85,7 +87,12 @@ export function monitorStatusOf(
     isInMaintenance: newest.isInMaintenance,
     isStarting,
     nodes: [
-      ...new Map(newest.nodes.map(({ name, condition, isRemote }) => [name, { name, condition, isRemote }])).values(),
+      ...new Map(
+        newest.nodes.map(({ name, condition, isRemote, line }) => [
+          name,
+          { name, condition, isRemote, sources: cite(line) },
+        ]),
+      ).values(),
     ],
     resources,
     unlisted: [...Map.groupBy(recorded, ({ resource }) => resource)]
@@ -103,7 +110,12 @@ export function monitorStatusOf(
           ),
       ),
     explanations: [
-      ...[...(hasNoDc ? [say((t) => t.noDc)] : []), ...warnings, ...fencingProblems(newest)].map((text) => ({
+      ...[
+        ...(hasNoDc ? [say((t) => t.noDc)] : []),
+        ...warnings,
+        ...fencingProblems(newest),
+        ...omittedFailures(newest, statuses),
+      ].map((text) => ({
         text,
         isDisabled: false,
       })),
@@ -111,11 +123,7 @@ export function monitorStatusOf(
     ],
     sources: cite(newest.first),
   };
-  const down = (isStarting ? [] : downIn(resources, newest)).map((text) => ({
-    text,
-    time: null,
-    sources: state.sources,
-  }));
+  const down = isStarting ? [] : downIn(resources, newest, state.sources);
   const isPartial = !listsAllResources(newest) || !listsAllNodes(newest);
   return {
     state,
@@ -131,6 +139,13 @@ export function monitorStatusOf(
       isPartial,
     },
   };
+}
+
+/** Lines without a header may have been quoted from another status, without its failures. */
+function omittedFailures(newest: StatusText, statuses: readonly StatusText[]): Translated[] {
+  const isFragment = newest.dc === undefined && !newest.isListClosed && newest.failures.length === 0;
+
+  return isFragment && statuses.some(({ failures }) => failures.length > 0) ? [say((t) => t.omittedFailures)] : [];
 }
 
 /** Mistakes in fencing that leave every node and resource looking well. */
@@ -197,19 +212,30 @@ export function listsAllResources({
   );
 }
 
-function downIn(resources: readonly ResourceState[], status: StatusText): Translated[] {
-  const namesOf = (some: readonly ResourceState[]) => some.map(({ id }) => id).join(', ');
+function downIn(resources: readonly ResourceState[], status: StatusText, sources: readonly Source[]): Statement[] {
+  const about = (topic: 'down' | 'unpromoted' | 'spareReplicas', some: readonly ResourceState[]): Statement[] => {
+    if (some.length === 0) return [];
+
+    const text = say((t) => t[topic](some.map(({ id }) => id).join(', ')));
+    return [{ text, time: null, sources: some.flatMap((each) => each.sources ?? sources) }];
+  };
+  const spare = resources.filter((each) => isSpareReplica(each, resources));
   const placeless = resources.filter(({ places, condition }) => places.length === 0 && condition !== 'explained');
-  const down = namesOf(resources.filter(isDown));
-  const unpromoted = namesOf(resources.filter(({ condition }) => condition === 'unpromoted'));
   const isWell =
     listsAllResources(status) &&
     placeless.length === 0 &&
     resources.every(({ condition }) => ['sound', 'explained', 'unmanaged'].includes(condition)) &&
     status.nodes.every(({ condition }) => condition !== 'unclean');
   return [
-    down && say((t) => t.down(down)),
-    unpromoted && say((t) => t.unpromoted(unpromoted)),
-    isWell && say((t) => t.nothingDown),
-  ].flatMap((text) => text || []);
+    ...about(
+      'down',
+      resources.filter((each) => isDown(each) && !spare.includes(each)),
+    ),
+    ...about(
+      'unpromoted',
+      resources.filter(({ condition }) => condition === 'unpromoted'),
+    ),
+    ...about('spareReplicas', spare),
+    ...(isWell ? [{ text: say((t) => t.nothingDown), time: null, sources }] : []),
+  ];
 }

@@ -79,12 +79,16 @@ export function uniquePartsIn(line: Line): string[] {
   return text === 'Node List:' ? [text] : (nodesIn({ ...line, text }) ?? []).map(({ name }) => name);
 }
 
-/** Whether `lines` show nothing but what `source` does. */
+/** Whether `lines` show nothing but what `source` does. If they lack only its failures, they may as well follow a cleanup. */
 export function isQuotedFrom(lines: readonly Line[], source: readonly Line[]): boolean {
   const known = new Set(source.map(({ text }) => plain(text)));
   const shown = lines.map(({ text }) => plain(text)).filter((text) => isStatusLine(text) || ROLE_LIST.test(text));
+  const omitted = [...known].filter((text) => !shown.includes(text));
+  const mayFollowCleanup =
+    omitted.some((text) => FAILURE_START.test(text)) &&
+    !omitted.some((text) => PRIMITIVE.test(text) || ROLE_LIST.test(text));
 
-  return shown.every((text) => known.has(text));
+  return shown.every((text) => known.has(text)) && !mayFollowCleanup;
 }
 
 /** What crm_simulate prints from such a line on has not happened. */

@@ -18,6 +18,9 @@ export interface ListedInstance {
   readonly isCloned: boolean | null;
   /** The bundle whose replica it is, or is part of. */
   readonly bundle?: string;
+  /** Its line shows an address beside its name, or IPaddr2 as its agent. */
+  readonly hasAddress: boolean;
+  readonly line: Line;
   /** The agent of a fence device. */
   readonly fenceAgent?: string;
 }
@@ -48,6 +51,8 @@ export function instanceReader(): (line: Line, host: string | undefined) => List
         isList: ROLE_LIST.test(line.text),
         isCloned: open[0]?.member !== undefined || id !== baseOf(id) || (host === undefined ? false : null),
         bundle: open[0]?.isBundle ? open[0].id : undefined,
+        hasAddress: /\([\d.]+\) ?\(|:IPaddr2\)/.test(line.text),
+        line,
         fenceAgent: /\(stonith:([^ ()]+)\)/.exec(line.text)?.[1],
       },
     ];

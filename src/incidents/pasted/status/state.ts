@@ -2,6 +2,7 @@
 
 import type { ClusterState, ResourceState } from '../../account/cluster-state';
 import type { Source } from '../../evidence/source';
+import type { Line } from '../lines';
 import { say } from '../messages';
 import type { StatusText } from './index';
 import type { ListedInstance } from './resources';
@@ -29,6 +30,7 @@ function mayRunTwice(instances: readonly ListedInstance[]): boolean | null {
 export function resourcesOf(
   status: StatusText,
   failures: readonly { resource: string; node: string; sources?: readonly Source[] }[],
+  cite: (line: Line) => Source[],
 ): ResourceState[] {
   const lost = lostNodes(status);
   const failuresOf = Map.groupBy(failures, ({ resource }) => resource);
@@ -61,6 +63,8 @@ export function resourcesOf(
       condition: (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound',
       mayRunTwice: mayRunTwice(own),
       bundle: own[0]?.bundle,
+      hasAddress: own.some(({ hasAddress }) => hasAddress),
+      sources: own.flatMap(({ line }) => cite(line)),
       clone: cloned && { id: cloned.top, isWhole: own.some(({ isList }) => isList) },
       failureSources: failuresOf.get(id)?.flatMap(({ sources = [] }) => sources),
       failedOn: [...new Set(failedNow.length > 0 ? failedNow : failuresOf.get(id)?.map(({ node }) => node))],

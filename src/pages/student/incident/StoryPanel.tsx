@@ -42,6 +42,7 @@ export function StoryPanel({ story }: { story: Story }) {
         </div>
       </div>
       <div className="incident-scroll">
+        {events.length === 0 && <p>{t.noEvents}</p>}
         {isInOrder ? (
           <>
             {span.from > 0 && more(t.earlier, () => setSpan({ ...span, from: Math.max(0, span.from - BATCH) }))}
