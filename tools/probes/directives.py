@@ -63,6 +63,28 @@ def nginx():
     return listed(name for name in candidates if "unknown directive" not in check(f"{name};", "nginx", "-t", "-c"))
 
 
+def nginx_variables():
+    # The linker keeps a name that ends another one only once.
+    parts = [word.split("_") for word in words_in("/usr/sbin/nginx") if "-" not in word and not word.startswith("ngx_")]
+    candidates = {"_".join(each[at:]) for each in parts for at in range(len(each))}
+    candidates |= {"uri", "args", "host", "pid", "https", "status", "request", "scheme", "pipe", "msec", "connection", "hostname"}
+    unlisted = r"[^a-z]|$|(arg|cookie|http|(sent|upstream)_(http|trailer)|upstream_cookie)_|.*_internal_"
+    used = "events {{}} http {{ log_format a ${}; }}"
+    return listed(name for name in candidates if not re.match(unlisted, name) and "successful" in check(used.format(name), "nginx", "-t", "-c"))
+
+
+def haproxy_rules():
+    def dumped(kind):
+        return run("haproxy", f"-dK{kind}", "-q", "-c", "-f", "/dev/null")
+
+    def actions(side):
+        complaint = check(f"listen a\n {side} nonsense", "haproxy", "-c", "-f")
+        return " ".join(re.findall(r"'([^']+)'", complaint.split(" expects ")[1].split(", but got")[0]))
+
+    fetches = re.findall(r"^\[.*\] ([a-z0-9_.-]+)", dumped("smp"), re.M) + re.findall(r"^[a-z0-9_.-]+", dumped("acl"), re.M)
+    return {"fetch": listed(fetches), **{side: actions(side) for side in ["http-request", "http-response"]}}
+
+
 def haproxy():
     manual = unzipped("/usr/share/doc/haproxy/configuration.txt.gz")
     of_global = manual.split('supported in the "global" section :')[1].split("\n3.1. ")[0]
@@ -95,5 +117,5 @@ def mysql(mariadbd, mysqld):
     return {"mariadb": listed(current + [name.replace("-", "_") for name in outdated]), "mysql": listed(options(mysqld))}
 
 
-PROBES = {probe.__name__: probe for probe in [chrony, haproxy, mysql, nginx, postgresql, sshd]}
+PROBES = {probe.__name__: probe for probe in [chrony, haproxy, haproxy_rules, mysql, nginx, nginx_variables, postgresql, sshd]}
 print(json.dumps(PROBES[sys.argv[1]](*sys.argv[2:])))

@@ -6,9 +6,13 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Member } from '../frontend/proxy';
 import { type Endpoint, type Settings, StartError } from '../frontend/server';
+import { globalArgumentProblem, proxyArgumentProblem } from './arguments';
+import { bindProblem, unsimulatedBindOptions } from './bind-options';
 import { type HeaderRule, parseHeaderRule } from './headers';
 import { globalProblem, isKeyword, proxyProblem, suggestion } from './keywords';
 import { removalNotice } from './removed-keywords';
+import { serverOptionProblem, takesValue } from './server-options';
+import { integerOf, millisOf } from './values';
 
 export interface Server extends Member {
   name: string;
@@ -52,8 +56,6 @@ const HARMLESS_GLOBAL =
   'log chroot maxconn user group uid gid daemon master-worker nbthread node description ca-base crt-base spread-checks ulimit-n quiet';
 const HARMLESS_OPTIONS = `httplog tcplog dontlognull http-server-close httpclose http-keep-alive tcpka clitcpka srvtcpka abortonclose
   log-health-checks logasap contstats dontlog-normal log-separate-errors`;
-const SERVER_VALUES =
-  'inter rise fall port weight maxconn maxqueue minconn cookie fastinter downinter slowstart id on-marked-down on-marked-up observe verify';
 const ACL_TESTS = ['path', 'path_beg', 'path_end', 'hdr(host)', 'hdr_beg(host)', 'hdr_end(host)', 'src'];
 
 const NO_DEFAULTS: ProxySection = {
@@ -103,6 +105,7 @@ function wrong(message: string, parser: LineError['parser'] = 'proxy'): never {
   throw new LineError(message, parser);
 }
 
+const NEGATABLE = /^(option|log|busy-polling|set-dumpable|strict-limits|insecure-fork-wanted|numa-cpu-mapping)$/;
 const NEGATION =
   'negation/default currently supported only for options, log, busy-polling, set-dumpable, strict-limits, insecure-fork-wanted and numa-cpu-mapping.';
 
@@ -122,7 +125,7 @@ export function readConfig(world: World, machine: Machine, path: string): Haprox
   for (const [at, line] of text.split('\n').entries()) {
     const [keyword, ...words] = line.replace(/#.*/, '').match(/(?:\\.|\S)+/g) ?? [];
     const place = `${path}:${at + 1}`;
-    if (keyword === 'default' && !/^(option|log)$/.test(words[0] ?? ''))
+    if ((keyword === 'default' || keyword === 'no') && !NEGATABLE.test(words[0] ?? ''))
       problems.push(INTRODUCTIONS.file(place) + NEGATION);
 
     try {
@@ -225,16 +228,15 @@ class Reader {
   }
 
   #global(keyword: string, words: string[]): void {
-    const problem = globalProblem(keyword, words);
+    this.#check(globalProblem(keyword, words) ?? globalArgumentProblem(this.machine, keyword, words));
+
     if (keyword === 'stats' && words[0] === 'socket') this.config.hasStatsSocket = true;
     if (keyword === 'pidfile') this.config.pidFile = words[0] ?? '';
-    else if (has(HARMLESS_GLOBAL, keyword) || /^(stats$|tune\.|ssl-)/.test(keyword)) this.#check(problem);
-    else if (problem !== undefined) wrong(problem);
-    else this.#lacks(keyword);
+    else if (!has(HARMLESS_GLOBAL, keyword) && !/^(stats$|tune\.|ssl-)/.test(keyword)) this.#lacks(keyword);
   }
 
   #setting(proxy: ProxySection, keyword: string, words: string[]): void {
-    this.#check(proxyProblem(keyword, words));
+    this.#check(proxyProblem(keyword, words) ?? proxyArgumentProblem(keyword, words));
 
     const [first = '', ...rest] = words;
     switch (keyword) {
@@ -251,11 +253,7 @@ class Reader {
         proxy.balance = first;
         break;
       case 'bind':
-        if (proxy.kind === 'defaults') wrong("'bind' not allowed in 'defaults' section.");
-        if (rest.includes('ssl')) this.#refuse('TLS in HAProxy');
-        if (first === '') wrong("'bind' expects {<path>|[addr1]:port1[-end1]}{,[addr]:port[-end]}... as arguments.");
-        if (proxy.kind === 'backend') this.#lacks('bind in a backend');
-        proxy.binds.push(...first.split(',').map((text) => this.#listener(text)));
+        this.#bind(proxy, first, rest);
         break;
       case 'default_backend':
         proxy.defaultBackend = first;
@@ -264,6 +262,7 @@ class Reader {
         this.#route(proxy, first, rest);
         break;
       case 'acl':
+        if (rest[0] === 'src') this.#checkSources(first, rest.slice(1));
         if (!ACL_TESTS.includes(rest[0]?.toLowerCase() ?? '')) this.#lacks(`the ACL test ${rest[0]}`);
         proxy.acls.push({
           name: first,
@@ -294,6 +293,7 @@ class Reader {
         if (first === 'auth') proxy.statsLogin = rest[0] ?? '';
         break;
       case 'default-server':
+        this.#serverOptions(words, '', 'default-server');
         proxy.serverDefaults.push(...words);
         break;
       case 'server':
@@ -313,6 +313,20 @@ class Reader {
     }
   }
 
+  #bind(proxy: ProxySection, addresses: string, options: string[]): void {
+    if (proxy.kind === 'defaults') wrong("'bind' not allowed in 'defaults' section.");
+    if (addresses === '') wrong("'bind' expects {<path>|[addr1]:port1[-end1]}{,[addr]:port[-end]}... as arguments.");
+    const listeners = addresses.split(',').map((text) => this.#listener(text));
+
+    const problem = bindProblem(options);
+    if (problem) wrong(`'bind ${addresses}' in section '${proxy.kind}'${problem}`);
+    if (options.includes('ssl')) this.#refuse('TLS in HAProxy');
+
+    for (const name of unsimulatedBindOptions(options)) this.#lacks(`the bind option ${name}`);
+    if (proxy.kind === 'backend') this.#lacks('bind in a backend');
+    proxy.binds.push(...listeners);
+  }
+
   #route(proxy: ProxySection, backend: string, [word, ...conditions]: string[]): void {
     if (word === 'unless' || conditions.some((each) => has('{ || or', each))) {
       this.#lacks(`the condition of use_backend ${backend}`);
@@ -321,6 +335,14 @@ class Reader {
     const unknown = conditions.find((each) => !proxy.acls.some(({ name }) => name === each.replace(/^!/, '')));
     if (unknown !== undefined) wrong(`error detected while parsing switching rule : no such ACL : '${unknown}'.`);
     proxy.routes.push({ backend, conditions });
+  }
+
+  #checkSources(acl: string, patterns: string[]): void {
+    // After an option, a pattern may be the name of a file.
+    if (patterns[0]?.startsWith('-')) return;
+
+    const odd = patterns.find((pattern) => !this.#resolve(pattern.replace(/\/.*/, '')));
+    if (odd) wrong(`error detected while parsing ACL '${acl}' : '${odd}' is not a valid IPv4 or IPv6 address.`);
   }
 
   #option(proxy: ProxySection, name: string, words: string[]): void {
@@ -339,7 +361,7 @@ class Reader {
 
   #listener(text: string): Endpoint {
     const [, host = '', port] = /^(.*):(\d+)$/.exec(text) ?? wrong(`'bind' : missing port specification in '${text}'`);
-    if (Number(port) > 65535) wrong(`'bind' : invalid port '${port}'`);
+    if (Number(port) === 0 || Number(port) > 65535) wrong(`'bind' : invalid port '${port}'`);
 
     const address = this.#resolve(host) ?? wrong(`'bind' : invalid address: '${host}' in '${text}'`);
     return { address, port: Number(port) };
@@ -354,30 +376,33 @@ class Reader {
     return { address: address ?? '', port: Number(port) };
   }
 
-  #server(proxy: ProxySection, name: string, target: string | undefined, words: string[]): Server {
-    const what = `server ${proxy.name}/${name}`;
-    if (target === undefined) wrong("'server' expects <name> and <addr>[:<port>] as arguments.", 'server');
+  /** `subject` begins each complaint. */
+  #serverOptions([...words]: string[], subject: string, server: string): Map<string, string> {
     const values = new Map<string, string>();
     for (let word = words.shift(); word !== undefined; word = words.shift()) {
       if (!isKeyword('server', word))
-        wrong(`'${what}' : unknown keyword '${word}'${suggestion('server', word, '.')}`, 'server');
-      if (!has(`${SERVER_VALUES} check backup disabled`, word)) this.#refuse(`the server option ${word}`);
-      values.set(word, has(SERVER_VALUES, word) ? (words.shift() ?? '') : '');
+        wrong(`${subject}unknown keyword '${word}'${suggestion('server', word, '.')}`, 'server');
+      if (!takesValue(word) && !has('check backup disabled', word)) this.#refuse(`the server option ${word}`);
+
+      const value = takesValue(word) ? words.shift() : '';
+      const problem = serverOptionProblem(word, value, server);
+      if (problem) wrong(subject + problem, 'server');
+      values.set(word, value ?? '');
     }
-    const number = (key: string, otherwise: number) => {
-      const [, digits, unit] =
-        /^(\d+)(ms|s|m)?$/.exec(values.get(key) ?? String(otherwise)) ??
-        wrong(`'${what}' : invalid value for '${key}'.`, 'server');
-      return Number(digits) * (unit === 's' ? 1000 : unit === 'm' ? 60_000 : 1);
-    };
+    return values;
+  }
+
+  #server(proxy: ProxySection, name: string, target: string | undefined, words: string[]): Server {
+    const what = `server ${proxy.name}/${name}`;
+    if (target === undefined) wrong("'server' expects <name> and <addr>[:<port>] as arguments.", 'server');
+    const values = this.#serverOptions(words, `'${what}' : `, name);
     const endpoint = this.#target(what, target);
-    const weight = number('weight', 1);
-    if (weight > 256) wrong(`'${what}' : weight of server ${name} is not within 0 and 256 (${weight})..`, 'server');
+    const weight = integerOf(values.get('weight') ?? '1');
     const check = {
-      port: number('port', endpoint.port),
-      interval: number('inter', 2000),
-      rise: number('rise', 2),
-      fall: number('fall', 3),
+      port: integerOf(values.get('port')) || endpoint.port,
+      interval: millisOf(values.get('inter') ?? '2s'),
+      rise: integerOf(values.get('rise') ?? '2'),
+      fall: integerOf(values.get('fall') ?? '3'),
     };
     const isUp = !values.has('disabled');
     // A server that has just been read goes down at its first failed check.

@@ -1,6 +1,7 @@
 import { namesIn } from '../../kernel/support';
 import { nearest } from '../../text/nearest';
 import realNames from './directives.probed.json' with { type: 'json' };
+import { oddInTime } from './values';
 
 /** HAProxy 2.4 has these too. */
 const OF_VERSION_2_4: Partial<typeof realNames> = {
@@ -52,7 +53,6 @@ function timeoutProblem(name: string, value?: string, extra?: string): string | 
 
   if (extra !== undefined) return `'timeout ${name}' : unexpected extra argument '${extra}' after value '${value}'.`;
 
-  // What follows a unit draws only a warning.
-  const [unexpected] = value.replace(/^\d+((us|[smhd]).*)?/, '');
+  const unexpected = oddInTime(value);
   return unexpected && `unexpected character '${unexpected}' in 'timeout ${name}'`;
 }

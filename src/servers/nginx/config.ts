@@ -10,6 +10,8 @@ import type { Member } from '../frontend/proxy';
 import type { Endpoint, Settings } from '../frontend/server';
 import { checkConflicts } from './conflicts';
 import { DIRECTIVES, REAL_DIRECTIVES } from './directives';
+import { checkParameters, hasInvalidPort } from './parameters';
+import { checkReferences } from './references';
 import { type Directive, emergency, readDirectives } from './syntax';
 import { checkValue } from './values';
 
@@ -26,6 +28,9 @@ export interface NginxConfig extends Settings {
   sites: { listen: (Endpoint & { isDefault: boolean })[]; directives: Directive[] }[];
   upstreams: Upstream[];
 }
+
+/** A round of requests is listed whole. */
+const WEIGHT_MAX = 1000;
 
 const BLOCKS = ['events', 'http', 'upstream', 'location', 'types'];
 
@@ -45,15 +50,22 @@ function check(directives: readonly Directive[], context: string, unsimulated: s
     const opens = BLOCKS.includes(name) || (name === 'server' && context === 'http');
     if (opens !== (block !== null))
       emergency(`directive "${name}" ${opens ? 'has no opening "{"' : 'is not terminated by ";"'}`, place);
-    if (values.length < least || values.length > most)
+    // As a block, `server` takes no value. In an upstream it takes at least an address.
+    const isMiscounted = name === 'server' && opens !== (values.length === 0);
+    if (values.length < least || values.length > most || isMiscounted)
       emergency(`invalid number of arguments in "${name}" directive`, place);
     if (name === 'location' && values[0]?.startsWith('~') && !patternOf(values))
       emergency(`pcre_compile() failed in "${values[1]}"`, place);
+    const broken = values.find(
+      (value) => name === 'server_name' && value[0] === '~' && !patternOf(['~', value.slice(1)]),
+    );
+    if (broken) emergency(`pcre_compile() failed in "${broken.slice(1)}"`, place);
     // The lines of `types` are no directives.
     if (block && name !== 'types') check(block, name, unsimulated);
 
     checkConflicts(directive, directives.slice(0, at));
     checkValue(directive);
+    checkParameters(directive);
   }
 }
 
@@ -72,11 +84,8 @@ export function readConfig(world: World, machine: Machine, path: string): NginxC
     return { address: address ?? emergency(problem, place), port };
   };
   const member = ({ values: [text = '', ...flags], place }: Directive): Member => {
-    const odd = flags.find(
-      (flag) => !/^(backup|down|weight=[1-9]\d{0,2}|(max_fails|fail_timeout|max_conns)=\w+)$/.test(flag),
-    );
-    if (odd !== undefined) emergency(`invalid parameter "${odd}"`, place);
     const weight = flags.includes('down') ? 0 : Number(flags.find((flag) => flag.startsWith('weight='))?.slice(7) ?? 1);
+    if (weight > WEIGHT_MAX) emergency(notSimulated(`a weight above ${WEIGHT_MAX}`), place, [`weight=${weight}`]);
     return {
       ...endpoint(text, place, `host not found in upstream "${text}"`),
       weight,
@@ -98,14 +107,15 @@ export function readConfig(world: World, machine: Machine, path: string): NginxC
       if (/^https:|\$|unix:/.test(url))
         emergency(notSimulated(`proxy_pass ${url}`, 'http://HOST:PORT'), pass.place, [`proxy_pass ${url}`]);
       const name = /^http:\/\/([^/]+)/.exec(url)?.[1] ?? emergency('invalid URL prefix', pass.place);
+      if (hasInvalidPort(name)) emergency(`invalid port in upstream "${name}"`, pass.place);
+      const [, host, port] = /^(.*):(\d+)$/.exec(name) ?? [];
+      if (named(http, 'upstream').some(({ values }) => values[0] === host))
+        emergency(`upstream "${host}" may not have port ${port}`, pass.place);
       if (!upstreams.some((each) => each.name === name))
         upstreams.push({ name, members: [member({ ...pass, values: [name] })], byClient: false, turn: 0 });
     }
     const listen = named(directives, 'listen').flatMap(({ values: [text = '', ...flags], place }) => {
-      const odd = flags.find(
-        (flag) => !/^(default(_server)?|ssl|http2|reuseport|deferred|bind|proxy_protocol|\w+=.*)$/.test(flag),
-      );
-      if (odd !== undefined) emergency(`invalid parameter "${odd}"`, place);
+      if (flags.includes('proxy_protocol')) unsimulated.push(`the PROXY protocol in ${place}`);
       if (flags.includes('ssl')) {
         unsimulated.push(`TLS in ${place}`);
         return [];
@@ -122,6 +132,7 @@ export function readConfig(world: World, machine: Machine, path: string): NginxC
       listen: named(directives, 'listen').length > 0 ? listen : [{ address: '0.0.0.0', port: 80, isDefault: false }],
     };
   });
+  unsimulated.push(...checkReferences(machine, top));
   const all = sites.flatMap(({ listen }) => listen);
   // A wildcard socket also serves the sites that name an address on its port.
   const sockets = all.map(({ address, port }) => ({

@@ -11,6 +11,7 @@ import type { World } from '../../world/world';
 import { forward, inOrder } from '../frontend/proxy';
 import { accepts, receiver, remember } from '../frontend/server';
 import { type NginxConfig, named, patternOf } from './config';
+import type { SIMULATED_VARIABLES } from './references';
 import type { Directive } from './syntax';
 
 const REASONS: Readonly<Record<number, string>> = {
@@ -135,7 +136,7 @@ class Exchange {
         server_addr: request.address,
         server_port: String(request.port),
         proxy_add_x_forwarded_for: [request.headers['X-Forwarded-For'] ?? [], request.client].flat().join(', '),
-      }),
+      } satisfies Record<(typeof SIMULATED_VARIABLES)[number], string>),
     );
     return text.replace(/\$\{?(\w+)\}?/g, (whole, name: string) => variables.get(name) ?? whole);
   }

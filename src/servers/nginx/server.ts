@@ -1,6 +1,5 @@
-import { exists, parentPath } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
-import { type Frontend, StartError } from '../frontend/server';
+import type { Frontend } from '../frontend/server';
 import { type NginxConfig, readConfig } from './config';
 import { checkSocketOptions } from './socket-options';
 
@@ -11,11 +10,6 @@ export const nginxServer: Frontend<NginxConfig> = {
   read(world, machine, path) {
     const config = readConfig(world, machine, path);
     checkSocketOptions(config);
-
-    const log = config.errorLog;
-    if (log?.startsWith('/') && !exists(machine, parentPath(log)))
-      throw new StartError(`nginx: [emerg] open() "${log}" failed (2: No such file or directory)`);
-
     return config;
   },
   started: (world, machine, pid) =>
