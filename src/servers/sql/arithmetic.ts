@@ -21,6 +21,55 @@ export function needsCheck(tokens: readonly Token[], from: number, to: number): 
   return neighbours.some((each) => OPERATOR.test(each)) && ![key, ...neighbours].some((each) => JOINT.test(each));
 }
 
+/** A part of a translation. `role` is an operator, `value`, or '' for any other word. */
+export interface Term {
+  readonly role: string;
+  readonly text: string;
+}
+
+/** What the term from `from` up to `to` is in a calculation. PostgreSQL's `/` takes its divisor along. */
+export function roleOf(tokens: readonly Token[], from: number, to: number): string {
+  const { kind, key } = tokens[from] as Token;
+  if (OPERATOR.test(key)) return /^(\/|DIV)$/.test(key) ? (to > from + 1 ? 'divisor' : '/') : key;
+
+  const isJoined = [key, tokens[from - 1]?.key, tokens[to]?.key].some((each = '') => JOINT.test(each));
+  return (kind === 'symbol' && !key.startsWith('@')) || KEYWORD.test(key) || isJoined ? '' : 'value';
+}
+
+function withSigns(terms: readonly Term[]): Term[] {
+  const reversed: Term[] = [];
+  for (let at = terms.length - 1; at >= 0; at--) {
+    const [term, next] = [terms[at] as Term, reversed.at(-1)];
+    const isSign =
+      /^[-+]$/.test(term.role) && next?.role === 'value' && !/^(value|divisor)$/.test(terms[at - 1]?.role ?? '');
+
+    if (isSign) reversed.splice(-1, 1, { role: 'value', text: `${term.text} ${next.text}` });
+    else reversed.push(term);
+  }
+  return reversed.reverse();
+}
+
+function folded(terms: readonly Term[], operators: readonly string[]): Term[] {
+  const done: Term[] = [];
+  for (const term of terms) {
+    const [left, last] = [done.at(-2), done.at(-1)];
+    const replace = (count: number, text: string) => done.splice(-count, count, { role: 'value', text });
+
+    if (term.role === 'divisor' && last?.role === 'value') replace(1, `\`as tidied\`(${last.text} ${term.text})`);
+    else if (term.role !== 'value' || left?.role !== 'value' || !last || !operators.includes(last.role))
+      done.push(term);
+    else if (last.role === '/') replace(2, `\`as tidied\`(${left.text} ${last.text} ${term.text})`);
+    else replace(2, `\`as calculated\`(${left.text}, '${last.role}', ${term.text})`);
+  }
+  return done;
+}
+
+/** Joins the terms, and takes the calculations among them from SQLite. */
+export const withCalculations = (terms: readonly Term[]): string =>
+  folded(folded(withSigns(terms), ['*', '/', '%']), ['+', '-'])
+    .map(({ text }) => text)
+    .join(' ');
+
 /** Whether a function's arguments are a single expression. */
 export const isOneValue = (tokens: readonly Token[]): boolean =>
   (tokens[0]?.key ?? '*') !== '*' && !tokens.some(({ key }) => /^(DISTINCT|ALL|ORDER|,)$/.test(key));

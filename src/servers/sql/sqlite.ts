@@ -7,7 +7,11 @@ import { fault } from './errors';
 // It stays at 3.51: later builds write 1.1 * 3 as 3.3000000000000003, which a real server's decimals never show.
 
 export type Value = string | number | bigint | null;
-export type SqlFunction = (...values: Value[]) => Value;
+/** A function's result that stays a fraction even if it is whole. */
+export interface Fraction {
+  readonly fraction: number;
+}
+export type SqlFunction = (...values: Value[]) => Value | Fraction;
 
 /** What SQLite says of a statement, and at which character. */
 export class SqliteError extends Error {
@@ -207,6 +211,7 @@ export class Scratch {
       // A fraction that is only handed back stays one, or 5.0 / 2 would be 2.
       const isFraction = count === 1 && result === given[0];
       if (result === null) c('result_null', call);
+      else if (typeof result === 'object') c('result_double', call, result.fraction);
       else if (typeof result === 'string')
         withText(result, (text, length) => c('result_text', call, text, length, TRANSIENT));
       else if (typeof result === 'bigint' || (Number.isSafeInteger(result) && !isFraction))

@@ -1,4 +1,5 @@
-import { isOneValue, needsCheck } from './arithmetic';
+import { isOneValue, needsCheck, roleOf, type Term, withCalculations } from './arithmetic';
+import { checkedLiteral } from './decimals';
 import { fault } from './errors';
 import type { Scope } from './scope';
 import type { Value } from './sqlite';
@@ -60,13 +61,15 @@ export class Translator {
 
   all(tokens: readonly Token[]): string {
     const cursor = new Cursor(this.sql, tokens);
-    const terms: string[] = [];
+    const terms: Term[] = [];
     while (cursor.token) {
       const [from, { at }] = [cursor.index, cursor.token];
       const term = this.#term(cursor);
-      terms.push(`/*${at}*/${needsCheck(tokens, from, cursor.index) ? checked(term) : term}`);
+      const text = `/*${at}*/${needsCheck(tokens, from, cursor.index) ? checked(term) : term}`;
+      // A phrase that SQLite doesn't need has no text.
+      terms.push({ role: term === '' ? '' : roleOf(tokens, from, cursor.index), text });
     }
-    return terms.join(' ');
+    return withCalculations(terms);
   }
 
   #term(cursor: Cursor): string {
@@ -98,6 +101,7 @@ export class Translator {
     const token = cursor.next();
     const { kind, key, text } = token;
     if (kind === 'string') return literal(text);
+    if (kind === 'number') return checkedLiteral(text);
     if (kind === 'group') return `(${this.all(token.inner)} /*${token.end - 1}*/)`;
     if (key === 'CASE') return `${text} ${this.all(cursor.caseBody())}`;
     if (key === 'INTERVAL')
@@ -116,7 +120,10 @@ export class Translator {
     if (key === '/' && cursor.token?.kind !== 'symbol') return `/ \`as divisor\`(${checked(this.#term(cursor))} || '')`;
     if (kind === 'symbol' && /[;?:$@#[\]`\0]/.test(key)) syntaxFault(this.sql, token.at);
     if (!isName(token)) return text;
-    return cursor.sees('(') ? this.#call(token, cursor) + this.#window(cursor) : this.#name(token, cursor);
+    if (!cursor.sees('(')) return this.#name(token, cursor);
+
+    const call = this.#call(token, cursor) + this.#window(cursor);
+    return /^(SUM|AVG)$/.test(key) ? `\`as tidied\`(${call})` : call;
   }
 
   /** The clauses after a call that belong to its value. */

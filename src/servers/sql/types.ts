@@ -1,3 +1,4 @@
+import { tidied } from './decimals';
 import { type FaultDetails, fault } from './errors';
 import type { Value } from './sqlite';
 import { type Cursor, type Dialect, quoted } from './tokens';
@@ -91,7 +92,7 @@ function moment(text: string, { kind, name }: Type): string | undefined {
 /** A value as a column of this type keeps it. SQLite would keep anything anywhere. */
 export function converted(value: Value, type: Type, column = '', where: FaultDetails = {}): Value {
   if (value === null) return null;
-  const text = String(value);
+  const text = String(typeof value === 'number' && type.kind === 'text' ? tidied(value) : value);
   const wrong = (kind: 'bad-value' | 'out-of-range' | 'too-long') =>
     fault(kind, column, { ...where, type: type.name, values: [text] });
   const { kind, size = Number.POSITIVE_INFINITY, scale, choices } = type;
@@ -119,5 +120,5 @@ export function shown(value: Value, type?: Pick<Type, 'kind' | 'scale'>): string
     const places = Math.min(type.scale, PLACES_MAX);
     return rounded(Number(value), places).toFixed(places) + '0'.repeat(Math.min(type.scale, SCALE_MAX) - places);
   }
-  return String(typeof value === 'number' ? Number(value.toPrecision(15)) : value);
+  return String(typeof value === 'number' ? tidied(value) : value);
 }

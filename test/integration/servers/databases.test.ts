@@ -181,6 +181,23 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
       expect(await sql(`SELECT ${expression} FROM d`), expression).toMatch(/arithmetic on ".+"'? is not simulated/);
   });
 
+  test('decimals have no binary rounding errors', async () => {
+    const { sql } = await lab();
+    await sql('CREATE TABLE p (x decimal(6,2)); INSERT INTO p VALUES (0.1), (0.2)');
+    for (const [query, result] of [
+      [`CAST(0.1 + 0.2 AS ${name === 'mariadb' ? 'char(30)' : 'text'})`, '0.3'],
+      ["CASE WHEN 0.1 + 0.2 = 0.3 AND 1.1 * 3 = 3.3 AND 0.3 / 0.1 = 3 THEN 'same' END", 'same'],
+      ["CASE WHEN 1000.1 - 1000 = 0.1 AND 0.1 + 0.2 - 0.3 = 0 THEN 'same' END", 'same'],
+      ['count(*) FROM p WHERE x * 3 = 0.3', '1'],
+      ['count(*) FROM p HAVING sum(x) = 0.3', '2'],
+      ['5.5 % 2', '1.5'],
+      ['2 - -3 * 4 - 7 % 4 + 1', '12'],
+    ])
+      expect((await sql(`SELECT ${query}`)).trim().split('\n').at(-1)?.trim(), query).toBe(result);
+
+    expect(await sql('SELECT 12345678901234567.89')).toMatch(/more than 15 digits'? is not simulated/);
+  });
+
   test('arithmetic on numbers keeps its results', async () => {
     const { sql } = await lab();
     await sql('CREATE TABLE f (x float, CHECK (x - 1 > 0)); INSERT INTO f VALUES (5)');
