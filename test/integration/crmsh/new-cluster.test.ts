@@ -13,7 +13,8 @@ test('init and join make a pair whose nodes can stop each other', async () => {
   await run('node1', 'dnf -y install crmsh && crm cluster init -y -n demo -i eth1');
   await run('node2', "mkdir -p .ssh; ssh-keygen -q -t ed25519 -N '' -f .ssh/id_ed25519");
   await run('node2', 'sshpass -p centos ssh-copy-id -o StrictHostKeyChecking=no node1');
-  await run('node2', 'dnf -y install crmsh && crm cluster join -y -c node1 -i eth1');
+  const joined = await run('node2', 'dnf -y install crmsh && crm cluster join -y -c node1 -i eth1 2>&1');
+  expect(joined).toContain('csync2 is not simulated');
   expect(await run('node2', 'crm status')).toContain('Online: [ node1.example.com node2.example.com ]');
   expect(await run('node2', 'crm configure show')).toContain('stonith-enabled=false');
 

@@ -48,4 +48,19 @@ describe.each(['course', 'current'] as const)('crm with the tool set %s', (tools
     expect(await run('ls /var/lib/heartbeat/trace_ra/Dummy')).toContain('app.start.');
     expect(await run('crm configure show app')).toBe(before);
   });
+
+  test.each([
+    'ms old state',
+    'location two app rule 1: site eq a rule 2: site eq b',
+    'colocation with inf: app dbs:Master',
+    'location role dbs rule role=Slave 1: site eq a',
+    'primitive watched ocf:pacemaker:Stateful op monitor interval=9 role=Master op monitor interval=8',
+  ])('takes "%s", or says that it is not simulated', async (statement) => {
+    if (statement.startsWith('ms')) await run('crm configure primitive state ocf:pacemaker:Stateful');
+
+    const { exitCode, stdout, stderr } = await cluster.run('node1', `crm configure ${statement}`);
+
+    expect(exitCode, stderr).toBe(tools === 'course' ? 0 : 1);
+    expect(/with Pacemaker 3 is not simulated/.test(stdout + stderr)).toBe(tools === 'current');
+  });
 });

@@ -20,6 +20,7 @@ import {
   pairsOf,
   replaceChild,
 } from './objects';
+import { oldFormProblem } from './old-forms';
 import { passConstraints } from './references';
 import { isExpressible, xmlLine } from './text';
 
@@ -82,6 +83,9 @@ function nest(container: Element, members: readonly CibObject[]): void {
 async function addObject(configuration: Configuration, statement: Statement): Promise<boolean> {
   const { session, cib } = configuration;
   const { kind, element } = statement;
+  const problem = oldFormProblem(session, element);
+  if (problem) return session.error(problem);
+
   const members = await findMembers(configuration, statement);
   if (!members) return false;
 
@@ -110,6 +114,9 @@ export async function replaceObject(
 ): Promise<boolean> {
   const { cib } = configuration;
   const { kind, element } = statement;
+  const problem = oldFormProblem(configuration.session, element);
+  if (problem) return configuration.session.error(problem);
+
   const members = await findMembers(configuration, statement, earlier.element);
   if (!members) return false;
 

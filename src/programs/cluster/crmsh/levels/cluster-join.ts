@@ -90,6 +90,7 @@ export const join: Command = {
     await exchangeKeys(session, host);
     await runOnNodes(session, [host], 'crm_node --list');
 
+    await session.warning(`${notSimulated('csync2')}. On real Debian 12 nodes, join failed while fetching its files.`);
     await enlist(session, host, address);
     await startCluster(session);
     await finish(session);
