@@ -51,7 +51,7 @@ const link = z
     /** Affects only packets from `from` to `to`. */
     oneWay: z.optional(z.boolean()),
     cut: z.optional(z.boolean()),
-    /** Packet loss in percent. */
+    /** Packet loss in percent. With loss or delay, corosync fails more often than on real nodes, so don't take a safe limit from it. */
     loss: z.optional(z.number().check(z.minimum(0), z.maximum(100))),
     /** Added latency in milliseconds. */
     delay: z.optional(z.number().check(z.minimum(0))),

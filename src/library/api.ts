@@ -131,7 +131,7 @@ export interface CordFault {
   plugged: boolean;
 }
 
-/** Cuts or degrades a link. It needs one of `cut`, `loss`, `delay` and `flap`. */
+/** Cuts or degrades a link. It needs one of `cut`, `loss`, `delay` and `flap`. Under loss or delay, corosync fails more often than on real nodes. */
 export interface LinkFault {
   kind: 'link';
   from: string;
