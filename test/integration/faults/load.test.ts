@@ -40,3 +40,15 @@ test('Pacemaker warns of a load that began while its machine was paused', async 
 
   expect(Number(await run(WARNINGS))).toBeGreaterThan(0);
 });
+
+test('a slow disk raises the load once an agent waits for it', async () => {
+  const { run, inject, pass } = await cluster();
+  await run('pcs property set stonith-enabled=false');
+  await run('pcs resource create app ocf:heartbeat:Dummy op monitor interval=10 timeout=60 --wait');
+  expect(await run('sleep 30; pcs resource')).toContain('Started');
+
+  inject({ kind: 'disk', machine: 'node1', action: 'slow' });
+  await pass(120);
+
+  expect(Number.parseFloat(await run('cat /proc/loadavg'))).toBeGreaterThan(0.4);
+});

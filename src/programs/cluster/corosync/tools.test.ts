@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { COROSYNC_CONF } from '../../../corosync/config';
-import { clusterWorld, TestCluster } from '../../../corosync/testcluster';
+import { clusterConf, clusterWorld, TestCluster } from '../../../corosync/testcluster';
 import { Runtime } from '../../../kernel/runtime';
 import { removeFileIfThere, writeFile } from '../../../machine/files';
 import { runProgram } from '../../../shell/command';
@@ -164,6 +164,22 @@ describe('corosync-cfgtool', () => {
     expect((await tool(test, 'corosync-cfgtool -n', 'node3')).stdout).toBe('Local node ID 3, transport knet\n');
     expect(await tool(test, 'corosync-cfgtool -b -s')).toMatchObject({ status: 1 });
     expect((await tool(test, 'corosync-cfgtool -b -s')).stdout).toContain('\tstatus\t= n31\n');
+  });
+
+  // As corosync 3.1.7 did: node2 takes the first entry for its own, since that has its name as an address.
+  it("shows the other node's addresses if the names of link 0 are swapped", async () => {
+    const swapped = clusterConf(2, [], [], (node) => [['ring1_addr', `10.0.0.${node}`]]).replace(
+      /(?<=ring0_addr: node)\d/g,
+      (node) => String(3 - Number(node)),
+    );
+    const test = withAccounts(new TestCluster(clusterWorld(2, swapped))).up();
+
+    for (const node of ['node1', 'node2'])
+      expect((await tool(test, 'corosync-cfgtool -s', node)).stdout.match(/node ID \d|(?<== )\S+/g)).toEqual([
+        'node ID 1',
+        '192.168.90.120',
+        '10.0.0.1',
+      ]);
   });
 
   it('has all nodes read a changed corosync.conf, and keeps ping times', async () => {
