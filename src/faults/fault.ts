@@ -86,7 +86,7 @@ const process = z
 const disk = z.strictObject({
   kind: z.literal('disk'),
   machine,
-  /** `fill` uses up the file system that holds `path`. `slow` adds `delay` to every resource agent action, `sync` and unbuffered `dd`. */
+  /** `fill` uses up the file system that holds `path`. `slow` adds `delay` to every resource agent action but a repeated monitor, to `sync` and unbuffered `dd`. */
   action: z.enum(['fill', 'free', 'slow', 'fast']),
   /** Default: `/`. */
   path: z.optional(z.string().check(z.startsWith('/'))),

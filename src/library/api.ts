@@ -166,7 +166,7 @@ export interface ProcessFault {
   action: 'kill' | 'stop' | 'continue';
 }
 
-/** Fills the file system that holds `path`, or adds `delay` milliseconds to each action of a resource agent. */
+/** Fills the file system that holds `path`, or adds `delay` milliseconds to each action of a resource agent but a repeated monitor. */
 export interface DiskFault {
   kind: 'disk';
   machine: string;

@@ -41,14 +41,17 @@ test('Pacemaker warns of a load that began while its machine was paused', async 
   expect(Number(await run(WARNINGS))).toBeGreaterThan(0);
 });
 
-test('a slow disk raises the load once an agent waits for it', async () => {
+test('a slow disk raises the load only while an agent waits for it', async () => {
   const { run, inject, pass } = await cluster();
-  await run('pcs property set stonith-enabled=false');
-  await run('pcs resource create app ocf:heartbeat:Dummy op monitor interval=10 timeout=60 --wait');
-  expect(await run('sleep 30; pcs resource')).toContain('Started');
+  await run('pcs property set stonith-enabled=false; dnf -qy install python3');
+  await run('pcs resource create app ocf:heartbeat:Dummy op stop timeout=60 --wait');
 
   inject({ kind: 'disk', machine: 'node1', action: 'slow' });
-  await pass(120);
+  await pass(60);
+  expect(await run('cat /proc/loadavg')).toMatch(/^0\.02 /);
 
-  expect(Number.parseFloat(await run('cat /proc/loadavg'))).toBeGreaterThan(0.4);
+  await run('pcs resource disable app');
+  await pass(25);
+  for (const command of ['cat /proc/loadavg', "python3 -c 'import os; print(os.getloadavg()[0])'"])
+    expect(Number.parseFloat(await run(command)), command).toBeGreaterThan(0.25);
 });

@@ -53,7 +53,10 @@ const en = {
   stop: (name: string) => `Hang ${name}`,
   stopped: 'Sends SIGSTOP: the process still exists, but doesn’t pass the token on.',
   fill: ['Full disk', 'Fills the root file system, so that writes fail.'] as Text,
-  slow: ['Slow I/O', 'Every resource operation and sync takes 30 seconds longer.'] as Text,
+  slow: [
+    'Slow I/O',
+    'Resource operations and syncs take 30 seconds longer, but repeated monitors don’t. The load rises only while something waits.',
+  ] as Text,
   cut: ['Cut the link', 'Drops all packets in both directions.'] as Text,
   oneWay: ['Cut one direction', 'The machine still receives, but what it sends is lost.'] as Text,
   loss: [
@@ -119,7 +122,10 @@ const ko: FaultMessages = {
   stop: (name) => `${name} 멈춤`,
   stopped: 'SIGSTOP을 보냅니다. 프로세스는 남아 있지만 토큰을 전달하지 않습니다.',
   fill: ['디스크 가득 참', '루트 파일 시스템을 가득 채워 쓰기가 실패하게 합니다.'],
-  slow: ['느린 I/O', '모든 리소스 작업과 sync가 30초씩 더 걸립니다.'],
+  slow: [
+    '느린 I/O',
+    '리소스 작업과 sync가 30초 더 걸립니다. 반복되는 monitor는 느려지지 않으며, 부하는 대기 중인 작업이 있을 때만 올라갑니다.',
+  ],
   cut: ['링크 끊기', '양방향 패킷을 모두 버립니다.'],
   oneWay: ['한 방향 끊기', '이 머신은 패킷을 받기만 하고, 보내는 패킷은 유실됩니다.'],
   loss: [

@@ -16,6 +16,7 @@ import {
   rename,
   stat,
 } from '../../../machine/files';
+import { loadAverages } from '../../../machine/load-average';
 import { openInput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
@@ -170,7 +171,7 @@ function os(process: Process): Module {
       getgid: () => BigInt(process.credentials.gid),
       getlogin: () => process.credentials.user,
       cpu_count: () => BigInt(process.machine.cpus),
-      getloadavg: () => new Tuple([0.02, 0.04, 0.01]),
+      getloadavg: () => new Tuple(loadAverages(process.world, process.machine).map(Number)),
       getenv: ([name, otherwise = null]) => entryOf(process.env, nameOf(name)) ?? otherwise,
       chdir: ([name]) => {
         const full = absolute(process, nameOf(name));
