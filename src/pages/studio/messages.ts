@@ -58,6 +58,8 @@ const en = {
     'The solutions can’t be left out while the lab has problems. Correct them, or clear the box for a link with the solutions.',
   linkProblems: 'The lab has problems: students may not be able to open or solve it.',
   linkUnproved: 'The current version of the lab hasn’t been proved.',
+  linkTooLong: (most: number) =>
+    `The lab doesn’t fit into a link, which has at most ${most} characters. Hand out a zip.`,
   linkLong: (length: number) =>
     `The link has ${length} characters, so email and chat apps may truncate it. A web page or your LMS keeps it whole.`,
   wayOut: 'Ctrl+F6 leaves the terminal.',
@@ -186,6 +188,7 @@ const ko: StudioMessages = {
     '실습에 문제가 있으면 풀이를 뺄 수 없습니다. 문제를 고치거나, 풀이가 든 링크가 필요하면 선택을 해제하십시오.',
   linkProblems: '실습에 문제가 있어 학생이 열거나 풀지 못할 수 있습니다.',
   linkUnproved: '지금 내용은 아직 검증되지 않았습니다.',
+  linkTooLong: (most) => `실습이 링크의 한도인 ${most}자에 들어가지 않습니다. zip을 나누어 주십시오.`,
   linkLong: (length) =>
     `링크가 ${length}자여서 메일이나 메신저에서 잘릴 수 있습니다. 웹 페이지나 LMS에 게시하면 안전합니다.`,
   wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다.',

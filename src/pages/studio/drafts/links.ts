@@ -1,11 +1,15 @@
 /** Links that contain a whole lab. */
 import type { LabFiles } from '../../../lab/format/files';
-import { packLink, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
+import { LINK_LENGTH_MAX, packLink, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
 import { LabError } from '../../../lab/format/problem';
 import { studentEdition } from '../../../lab/format/student-edition';
 import type { StudioMessages } from '../messages';
 
-export const linkTo = (page: string, files: LabFiles) => new URL(`./${page}#${packLink(files)}`, location.href).href;
+/** Null if no browser would open so long a link. */
+export function linkTo(page: string, files: LabFiles): string | null {
+  const link = new URL(`./${page}#${packLink(files)}`, location.href).href;
+  return link.length > LINK_LENGTH_MAX ? null : link;
+}
 
 /** Null while the lab can't be read. */
 export function editionOf(files: LabFiles): LabFiles | null {

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import { isSecretExam } from '../../../course/syllabus/secret-exam';
+import { LINK_LENGTH_MAX } from '../../../lab/format/pack';
 import { useMessages } from '../../messages';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -50,7 +51,7 @@ export function LinkDialog({ close }: { close: () => void }) {
       {link ? (
         <input className="field" readOnly aria-label={t.link} value={link} onFocus={({ target }) => target.select()} />
       ) : (
-        <p className="is-bad">{t.linkUnreadable}</p>
+        <p className="is-bad">{linked ? t.linkTooLong(LINK_LENGTH_MAX) : t.linkUnreadable}</p>
       )}
       {warnings.map(
         (warning) =>
@@ -61,9 +62,11 @@ export function LinkDialog({ close }: { close: () => void }) {
           ),
       )}
       <div className="dialog-buttons">
-        <a className="button" href={classLink} target="_blank" rel="noreferrer">
-          {t.forClass}
-        </a>
+        {classLink && (
+          <a className="button" href={classLink} target="_blank" rel="noreferrer">
+            {t.forClass}
+          </a>
+        )}
         {link && (
           <>
             <a className="button" href={link} target="_blank" rel="noreferrer">

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { LINK_LENGTH_MAX } from '../../../lab/format/pack';
 import { useMessages } from '../../messages';
 import { assignToClass } from '../../shared/state/assigned-lab';
 import { copyText } from '../../shared/terminals/clipboard';
@@ -22,7 +23,7 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
 
   return (
     <>
-      {isProved && link && (
+      {isProved && edition && (
         <>
           <div className={styles.actions}>
             <button
@@ -32,12 +33,16 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
             >
               {t.assign}
             </button>
-            <input readOnly aria-label={studio.link} value={link} onFocus={({ target }) => target.select()} />
-            <button type="button" className="button large" onClick={() => void copyText(link).then(setCopied)}>
-              {isCopied ? app.copied : t.copyLink}
-            </button>
+            {link && (
+              <>
+                <input readOnly aria-label={studio.link} value={link} onFocus={({ target }) => target.select()} />
+                <button type="button" className="button large" onClick={() => void copyText(link).then(setCopied)}>
+                  {isCopied ? app.copied : t.copyLink}
+                </button>
+              </>
+            )}
           </div>
-          {linkWarnings(link, studio).map((warning) => (
+          {(link ? linkWarnings(link, studio) : [studio.linkTooLong(LINK_LENGTH_MAX)]).map((warning) => (
             <p key={warning} className={styles.hint}>
               {warning}
             </p>
