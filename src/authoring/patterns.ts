@@ -10,7 +10,5 @@ export const captures = (texts: string | readonly string[], pattern: RegExp): st
 
 export const sentencesIn = (prose: string): string[] => prose.split(/(?<=[.!?;])\s+|\n\s*(?:\n|(?=[-*|#]|\d+[.)] ))/);
 
-export const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-
 export const isMentioned = (text: string, name: string): boolean =>
-  new RegExp(`(?<![\\w-])${escaped(name)}(?![\\w-])`, 'i').test(text);
+  new RegExp(`(?<![\\w-])${RegExp.escape(name)}(?![\\w-])`, 'i').test(text);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { IMPORT } from '../messages';
 import { promptFor } from '../script-text';
@@ -7,7 +6,7 @@ import type { Played } from './rehearsal';
 
 export function failedLines(file: string, steps: readonly Played[]): Problem[] {
   const failed = steps.filter(({ error }) => error !== undefined);
-  return [...groupBy(failed, ({ line, index }) => `${line} ${index}`).values()].map((alike) => {
+  return [...Map.groupBy(failed, ({ line, index }) => `${line} ${index}`).values()].map((alike) => {
     const [{ user, command, line, error = '' }] = alike;
     const path = editedFile(command.split('; ').at(-1) ?? '');
     const machines = alike.map(({ machine }) => machine).join();

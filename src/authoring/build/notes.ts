@@ -1,5 +1,4 @@
 /** Accounts for everything that an exercise plays, and its lab doesn't check. */
-import { groupBy } from '../../kernel/group';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { IMPORT } from '../messages';
 import { captures, unique } from '../patterns';
@@ -28,7 +27,7 @@ export function unevenPreparations(commands: readonly Command[], nodes: readonly
     .filter((each) => each.machines.some((machine) => nodes.includes(machine)))
     .filter(({ command }) => /^(node|software)$/.test(scopeOf(command.replace(/^sudo /, '')) ?? ''));
 
-  return groupBy(preparations.filter(lacking), lacking);
+  return Map.groupBy(preparations.filter(lacking), lacking);
 }
 
 export const unevenNotes = (
@@ -77,7 +76,7 @@ export function gradingNotes(
     ...waived.map((each) => problemIn(file, IMPORT.waived(each.file, each.text))),
     ...unkept.map((source) => problemIn(file, IMPORT.unkept(source))),
     ...weaknesses.map((text) => problemIn(file, IMPORT.tolerated(text))),
-    ...[...groupBy(unnoticed, ({ line, command }) => `${line} ${command}`).values()].map((alike) => {
+    ...[...Map.groupBy(unnoticed, ({ line, command }) => `${line} ${command}`).values()].map((alike) => {
       const [{ user, command, line }] = alike;
       const prompt = promptFor(alike.map(({ machine }) => machine).join(), user);
       return problemIn(file, IMPORT.ungraded(prompt + command), line);

@@ -1,6 +1,5 @@
 /** What `lab check` says about the explicit Markdown that a lab was built from. */
 
-import { groupBy } from '../../kernel/group';
 import type { LabFiles } from '../../lab/format/files';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import type { Mistake } from '../../text/mistake';
@@ -48,7 +47,7 @@ function questionAbout({ reading, language, form, input }: ExerciseStep, doubt: 
 
 /** One for each doubt of each fence or mark. */
 export function openQuestions({ steps }: ExplicitExercise, file = EXERCISE_FILE): Problem[] {
-  const byWords = groupBy(steps, ({ form, wordsLine, index }) => (form === 'block' ? wordsLine : `mark ${index}`));
+  const byWords = Map.groupBy(steps, ({ form, wordsLine, index }) => (form === 'block' ? wordsLine : `mark ${index}`));
 
   return [...byWords.values()].flatMap((alike) => {
     const [step] = alike;

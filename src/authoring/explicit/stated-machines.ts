@@ -2,7 +2,7 @@
  * Tells the machines that a text states from those that were guessed. It knows only the plainest ways to state them, on purpose:
  * whatever else speaks of machines counts as a guess.
  */
-import { escaped, sentencesIn, unique } from '../patterns';
+import { sentencesIn, unique } from '../patterns';
 import type { ExerciseStep, ExplicitExercise, Reading } from './model';
 import { type PlanItem, planOf } from './plan';
 
@@ -45,7 +45,7 @@ const wordsIn = (text: string) =>
 
 function namesIn(words: string, { names }: Site): { named: string[]; rest: string } {
   const pattern = new RegExp(
-    String.raw`(?:${NOUN} )?(?<![\w-])(${names.map(escaped).join('|')})(?![\w-])(?: ${NOUN})?`,
+    String.raw`(?:${NOUN} )?(?<![\w-])(${names.map(RegExp.escape).join('|')})(?![\w-])(?: ${NOUN})?`,
     'gi',
   );
   const named = [...words.matchAll(pattern)].map(([, name = '']) => name.toLowerCase());

@@ -3,7 +3,6 @@
  * label ("X:", "(X only)", "--- X ---"). As a subject or an object, it isn't.
  */
 
-import { escaped } from '../patterns';
 import { type Cast, machineOf, type Phrase } from './cast';
 
 export interface Direction {
@@ -90,7 +89,7 @@ const NO_PLACE_AFTER = /^ ?에서[는만]? ?(?:(?:실행|시작|동작)(?:되|�
 
 function nounsIn(text: string, cast: Cast): Mention[] {
   const { nodes, machines, roles = [] } = cast;
-  const hosts = [...nodes, ...machines.keys(), ...machines.values()].map(escaped).join('|');
+  const hosts = [...nodes, ...machines.keys(), ...machines.values()].map(RegExp.escape).join('|');
   const name = String.raw`(?<![\w-])(?:${hosts})(?:\.[a-z][\w-]*)*(?![\w-])`;
   const item = String.raw`${name}(?: ?\([\d./]+\))?`;
   const list = new RegExp(`${item}(?:(?:, and |, ?| and (?:on )?| ?[&/·+] ?|[과와] | 및 )${item})*`, 'gi');

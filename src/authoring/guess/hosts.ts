@@ -1,4 +1,3 @@
-import { escaped } from '../patterns';
 /** Finds the author's hosts that no prompt shows. */
 
 export const shortName = (name: string): string => name.replace(/\..*/, '');
@@ -82,7 +81,7 @@ export function rankOf(host: string): number | undefined {
 export function relativesIn(text: string, known: readonly string[]): string[] {
   const stems = known.flatMap((host) => MEMBER.exec(host)?.slice(1).find(Boolean) ?? []);
   const membersOf = (stem: string) =>
-    text.match(new RegExp(`(?<![\\w/-])${escaped(stem)}(?:0*[1-5]|[a-d])(?![\\w-])`, 'g')) ?? [];
+    text.match(new RegExp(`(?<![\\w/-])${RegExp.escape(stem)}(?:0*[1-5]|[a-d])(?![\\w-])`, 'g')) ?? [];
   const found = [...new Set(known.length > 0 ? stems : USUAL_STEMS)].flatMap(membersOf);
   const isResource = (name: string) => text.includes(` create ${name} `);
   return found.filter((name) => MEMBER.test(name) && !isResource(name));

@@ -1,5 +1,4 @@
 /** Lists what a guide shows, and `run --check` doesn't play. */
-import { groupBy } from '../../kernel/group';
 import { type Problem, problemIn } from '../../lab/format/problem';
 import { listOf } from '../build/notes';
 import { IMPORT } from '../messages';
@@ -17,7 +16,7 @@ export const strayNotes = (
   strayLines(passages, asides, isCommand).map(({ command, line }) => problemIn(file, IMPORT.stray(command), line));
 
 export const asideNotes = (file: string, asides: readonly Entry[]): Problem[] =>
-  [...groupBy(asides, ({ aside }) => aside)].flatMap(([aside, alike]) =>
+  [...Map.groupBy(asides, ({ aside }) => aside)].flatMap(([aside, alike]) =>
     aside ? problemIn(file, IMPORT.aside(aside, listOf(alike)), alike[0].line) : [],
   );
 

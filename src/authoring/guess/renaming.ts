@@ -1,4 +1,3 @@
-import { escaped } from '../patterns';
 import type { Entry } from './entries';
 import { listedBeside, listedNodes, operandHosts, rankOf, relativesIn, shortName } from './hosts';
 import { ALL_NODES } from './prompt';
@@ -71,7 +70,9 @@ function addressesFor(
   };
   // A line of /etc/hosts, a row of a table or `addr=` pairs a name with an address.
   for (const piece of text.split(/\n|\\n|[,;.] | and /)) {
-    const named = [...machines].filter(([host]) => new RegExp(`(?<![\\w-])${escaped(host)}(?![\\w-])`).test(piece));
+    const named = [...machines].filter(([host]) =>
+      new RegExp(`(?<![\\w-])${RegExp.escape(host)}(?![\\w-])`).test(piece),
+    );
     const found = piece.match(ADDRESS) ?? [];
     const isPair = named.length === 1 && found.length === 1 && !/\bip=|@|# |\$ |virtual|vip|가상|\binet\b/i.test(piece);
     if (isPair && !commands.some((command) => command.includes(`ip=${found[0]}`))) assign(found[0], named[0]?.[1]);
@@ -117,7 +118,7 @@ export function renamingFor(text: string, entries: readonly Entry[]): Renaming {
     if (from !== to) changes.set(from, to);
     return to;
   };
-  const names = [...machines.keys()].map(escaped).join('|');
+  const names = [...machines.keys()].map(RegExp.escape).join('|');
   // A name may have a domain, but an initiator's or a file's ending is none.
   const hostName = new RegExp(
     `(?<![\\w./-])(${names})((?:\\.[a-z][a-z0-9-]*){2,}|\\.(?:local|localdomain|lan|lab|test|internal))?(?![\\w-])`,

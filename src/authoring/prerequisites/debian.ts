@@ -1,5 +1,4 @@
 /** What differs where an exercise runs on Debian. */
-import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import { SITE_SYSTEMS } from '../../lab/worlds/site/systems';
 import { makeMachine } from '../../machine/image';
@@ -53,7 +52,7 @@ export function debianPrerequisites(setting: Setting): Prerequisite[] {
     return unique(needed).filter((name) => !present.includes(name) && !(hasNginx && name === 'apache2'));
   };
 
-  const alike = groupBy(
+  const alike = Map.groupBy(
     site.machines.map(({ name }) => name),
     (machine) => missingOn(machine).join(' '),
   );

@@ -1,5 +1,4 @@
 /** The packages and repositories that an exercise uses without installing them. */
-import { groupBy } from '../../kernel/group';
 import { memoize } from '../../kernel/memoize';
 import { VIRTUALIZATION } from '../../lab/worlds/course-machines';
 import { makeMachine } from '../../machine/image';
@@ -135,7 +134,7 @@ export function packagePrerequisites(setting: Setting): Prerequisite[] {
 
   const grouped = (field: 'missing' | 'repositories') =>
     [
-      ...groupBy(
+      ...Map.groupBy(
         needs.filter((need) => need[field].length > 0),
         (need) => need[field].join(),
       ).values(),

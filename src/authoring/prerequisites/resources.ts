@@ -1,5 +1,5 @@
 /** The resources that an exercise works on without creating them, and the pages of its web server. */
-import { captures, escaped, isMentioned, sentencesIn, unique } from '../patterns';
+import { captures, isMentioned, sentencesIn, unique } from '../patterns';
 import { ADDRESS, gateways, virtualAddresses } from '../site/addresses';
 import type { Source } from '../site/source';
 import { opening } from './access';
@@ -42,11 +42,11 @@ export function foreignResources({ commands, created }: Source): string[] {
 
 /** The members of a group, from the output of `pcs status` or from the sentence that calls it a group. */
 function membersOf(id: string, { text, prose }: Source, machines: readonly string[]): string[] {
-  const shown = new RegExp(`Resource Group: ${escaped(id)}:?((?:\\n {3,}.*\\(.*)+)`).exec(text)?.[1];
+  const shown = new RegExp(`Resource Group: ${RegExp.escape(id)}:?((?:\\n {3,}.*\\(.*)+)`).exec(text)?.[1];
   if (shown) return captures(shown, /([\w-]+)\s+\((?:ocf|systemd)/g);
 
   const called = new RegExp(
-    `(group|그룹) \\W{0,2}${escaped(id)}\\b|\\b${escaped(id)}\\W{0,2} (resource |리소스 )?(group|그룹)`,
+    `(group|그룹) \\W{0,2}${RegExp.escape(id)}\\b|\\b${RegExp.escape(id)}\\W{0,2} (resource |리소스 )?(group|그룹)`,
     'i',
   );
   const sentence = sentencesIn(prose).find((each) => called.test(each));
@@ -65,7 +65,7 @@ export function resourcePrerequisites(setting: Setting): Prerequisite[] {
 
   const { text, prose, created } = source;
   const shownAgent = (id: string) =>
-    new RegExp(`\\b${escaped(id)}\\s+\\((?:ocf|systemd):\\S*?(\\w+)\\)`).exec(text)?.[1];
+    new RegExp(`\\b${RegExp.escape(id)}\\s+\\((?:ocf|systemd):\\S*?(\\w+)\\)`).exec(text)?.[1];
   const isDescribed = (id: string) => isMentioned(prose, id) || shownAgent(id) || text.includes(`Group: ${id}`);
   const described = captures(
     prose,
@@ -78,7 +78,8 @@ export function resourcePrerequisites(setting: Setting): Prerequisite[] {
     (id) =>
       (isDescribed(id) || !createsAny) &&
       !source.commands.some(
-        (command) => command.includes(`group add ${id} `) || new RegExp(`(?<!\\S)${escaped(id)}\\b.*\\$`).test(command),
+        (command) =>
+          command.includes(`group add ${id} `) || new RegExp(`(?<!\\S)${RegExp.escape(id)}\\b.*\\$`).test(command),
       ),
   );
 
@@ -96,7 +97,7 @@ export function resourcePrerequisites(setting: Setting): Prerequisite[] {
   );
   const agentOf = (id: string) => {
     const beside = new RegExp(
-      `\\b${escaped(id)}\\W{1,3}(?:an? )?(?:\\w+:)*(Dummy|IPaddr2|apache)|(Dummy|IP|address|Apache)(?: resources?| 리소스)? \\W?${escaped(id)}\\b`,
+      `\\b${RegExp.escape(id)}\\W{1,3}(?:an? )?(?:\\w+:)*(Dummy|IPaddr2|apache)|(Dummy|IP|address|Apache)(?: resources?| 리소스)? \\W?${RegExp.escape(id)}\\b`,
       'i',
     ).exec(prose);
     const kind = shownAgent(id) ?? beside?.[1] ?? beside?.[2] ?? id;

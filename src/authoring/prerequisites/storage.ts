@@ -1,6 +1,6 @@
 /** The targets, exports, volumes and file systems that an exercise uses without making them. */
 import { machineOf } from '../guess/cast';
-import { captures, escaped, sentencesIn, unique } from '../patterns';
+import { captures, sentencesIn, unique } from '../patterns';
 import { assumedGroups, DISK } from '../site/disks';
 import { onEach, type Prerequisite, type Setting, type Typed, types } from './prerequisite';
 
@@ -65,7 +65,7 @@ function volumeGroup(setting: Setting): Prerequisite[] {
 
   const volumes = types(setting, /\blvcreate /)
     ? []
-    : unique(captures(source.commands, new RegExp(`/dev/${escaped(group)}/([\\w-]+)`, 'g')));
+    : unique(captures(source.commands, new RegExp(`/dev/${RegExp.escape(group)}/([\\w-]+)`, 'g')));
   const isClustered = types(setting, /vg_access_mode=\W?system_id/) && !types(setting, /system_id_source/);
   const commands: Typed[] = [
     [

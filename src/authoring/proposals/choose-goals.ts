@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import { weakMemoize } from '../../kernel/memoize';
 import { weaknessesLeft } from '../../lab/grading/weaknesses';
 import { changedEffect, newWeakness } from '../../lab/prover/mutants/effects';
@@ -188,7 +187,7 @@ export class GoalChooser {
     const fresh = new Set(without(purposes, this.#effectsIn(start)));
     const exclusions = [...exclusionEffects(solved), ...(await spareDiskEffects(solved))];
     const all = [...purposes, ...exclusions.map((effect) => ({ ...effect, mustLast: true }))];
-    for (const alike of groupBy(all, (effect) => effect.name).values()) {
+    for (const alike of Map.groupBy(all, (effect) => effect.name).values()) {
       const seen: Record<'plain' | 'guard', Effect[]> = { plain: [], guard: [] };
       for (const effect of alike) {
         // Of two effects with one subject, the second is a weaker form of the first.

@@ -3,7 +3,6 @@ import { selectorIn, valueIn } from '../../lab/grading/state';
 import { amountOf } from '../../lab/grading/state/amount';
 import { RELATION } from '../../lab/grading/state/resource';
 import type { World } from '../../world/world';
-import { escaped } from '../patterns';
 import type { Context } from './effect';
 import { givesOrder, standsOn } from './group-order';
 import { nameOf, primitivesOf, serverOf } from './selectors';
@@ -34,9 +33,8 @@ export const COUNTS = [
 const LAYOUT = /^#.*|^\s*\d+[.)] /gm;
 
 function mentions(prose: string, text: string): boolean {
-  const pattern = escaped(text)
-    .replace(/^(\d+)([MG])$/, '$1 ?$2(?:i?B)?')
-    .replace(/^\d{4,}$/, '$&(?:ms)?');
+  const literal = /^\d+[MG]?$/.test(text) ? text : RegExp.escape(text);
+  const pattern = literal.replace(/^(\d+)([MG])$/, '$1 ?$2(?:i?B)?').replace(/^\d{4,}$/, '$&(?:ms)?');
   return new RegExp(`(?<![\\w-]|\\d\\.)${pattern}(?![\\w-]|\\.\\d)`, 'i').test(prose.replace(LAYOUT, ''));
 }
 

@@ -1,6 +1,5 @@
 /** Words the entries of a goal. */
 
-import { groupBy } from '../../kernel/group';
 import { statementOf } from '../../lab/effects';
 import { isOfCluster } from '../../lab/effects/fact';
 import { RELATION } from '../../lab/grading/state/resource';
@@ -83,7 +82,7 @@ export function sentencesFor(changes: readonly Change[]): Translated[] {
   });
 
   let previous = '';
-  return [...groupBy(clauses, ({ en }) => en).values()].map((alike) => {
+  return [...Map.groupBy(clauses, ({ en }) => en).values()].map((alike) => {
     const [{ ko, en }] = alike;
     const machines = [...new Set(alike.map(({ machine }) => machine))];
     const isSaid = machines.join() === previous || machines.join() === '';

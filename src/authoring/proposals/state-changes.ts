@@ -5,7 +5,6 @@ import { effectsBetween, entriesOf } from '../../lab/effects';
 import { type Entry, isHeld, selectorIn, stateOf, unreadable, valueIn } from '../../lab/grading/state';
 import { RELATION } from '../../lab/grading/state/resource';
 import type { World } from '../../world/world';
-import { escaped } from '../patterns';
 import { isAuthors } from './authorship';
 import type { Context } from './effect';
 import { isAccidental } from './group-order';
@@ -115,7 +114,7 @@ function placesOf(from: World, context: Context): Place[] {
 
 function isTyped({ key, value }: Change, { typed, world }: Context): boolean {
   if (key.startsWith('op ')) {
-    const [, operation, ...rest] = key.split(' ').map(escaped);
+    const [, operation, ...rest] = key.split(' ').map(RegExp.escape);
     const given = typed.matchAll(new RegExp(`\\b${operation}(?: +[\\w-]+=\\S+)*? +${rest.at(-1)}=([^\\s;]+)`, 'g'));
     return [...given].some(([, text = '']) => isSame(world, text, String(value)));
   }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../kernel/group';
 import { type Entry, isHeld, selectorIn, unreadable } from '../../lab/grading/state';
 import { RELATION } from '../../lab/grading/state/resource';
 import { joined } from '../../text/translated';
@@ -101,7 +100,7 @@ export class StateChooser {
 
   /** One note for each setting, whichever machines have it. */
   waived(): Waived[] {
-    const bySetting = groupBy(this.#waived, ({ file, entry }) => `${file} ${entry.key.replace(/ permanent$/, '')}`);
+    const bySetting = Map.groupBy(this.#waived, ({ file, entry }) => `${file} ${entry.key.replace(/ permanent$/, '')}`);
 
     return [...bySetting.values()].map((alike) => {
       const lost = sentencesFor(alike.map(({ entry }) => entry));

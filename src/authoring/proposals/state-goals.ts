@@ -1,5 +1,4 @@
 /** Writes demanded entries as goals. */
-import { groupBy } from '../../kernel/group';
 import { selectorIn } from '../../lab/grading/state';
 import { joined } from '../../text/translated';
 import { promptsFor } from '../script-text';
@@ -33,11 +32,11 @@ function checkOf(entries: readonly Demanded[]) {
   const ordered = entries.toSorted(
     (one, other) => Number(one.key.endsWith(' mode')) - Number(other.key.endsWith(' mode')),
   );
-  const subjects = [...groupBy(ordered, ({ subject }) => subject)].map(([subject, own]) => ({
+  const subjects = [...Map.groupBy(ordered, ({ subject }) => subject)].map(([subject, own]) => ({
     subject,
     wanted: Object.fromEntries(own.map(({ key, value }) => [key, value])),
   }));
-  const state = [...groupBy(subjects, ({ wanted }) => JSON.stringify(wanted)).values()].flatMap((alike) => {
+  const state = [...Map.groupBy(subjects, ({ wanted }) => JSON.stringify(wanted)).values()].flatMap((alike) => {
     const names = alike.map(({ subject }) => subject);
     return (names.some(selectorIn) ? names : promptsFor(names.sort())).map((name) => [name, alike[0].wanted] as const);
   });
@@ -48,11 +47,11 @@ function checkOf(entries: readonly Demanded[]) {
 function checksOf(entries: readonly Demanded[]) {
   const rankOf = (entry: Demanded) =>
     entries.filter(({ subject, key }) => subject === entry.subject && key === entry.key).indexOf(entry);
-  return [...groupBy(entries, rankOf).values()].map(checkOf);
+  return [...Map.groupBy(entries, rankOf).values()].map(checkOf);
 }
 
 export function stateGoals(demanded: readonly Demanded[], omissions: readonly Omitted[]): ChosenGoal[] {
-  return [...groupBy(demanded, (each) => `${each.kind} ${goalName(each)}`).values()].map((entries) => {
+  return [...Map.groupBy(demanded, (each) => `${each.kind} ${goalName(each)}`).values()].map((entries) => {
     const [{ kind }] = entries;
     const goal = {
       text: joined(...sentencesFor(entries), ...(kind === 'latched' ? [ONLY_ONCE] : [])),

@@ -2,8 +2,11 @@
 import { runProbe } from '../../lab/grading/checks';
 import { listUsers } from '../../machine/accounts';
 import { quoteSingle } from '../../shell/bash/quote';
-import { escaped, isMentioned } from '../patterns';
+import { isMentioned } from '../patterns';
 import { type Context, type Effect, explained, shownBy } from './effect';
+
+/** Authors read this pattern in their lab, and `RegExp.escape` would write "root" as `\x72oot`. */
+const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 const FIRST_USER_ID = 1000;
 /** A rule in the output of `sudo -l`: the first account that it acts as, its tag and its commands. */

@@ -1,6 +1,5 @@
 /** Students may leave the weaknesses that the solution leaves, but a service that can't fail over isn't built yet. */
 import { clustersOf } from '../../analysis/facts/clusters';
-import { groupBy } from '../../kernel/group';
 import type { Lab } from '../../lab/format/model';
 import { findWeaknesses } from '../../lab/grading/weaknesses';
 import { joined } from '../../text/translated';
@@ -22,7 +21,7 @@ export async function tolerancesFor(
   if (clustersOf(solved).length === 0) return { tolerated: 'all', weaknesses: [], failedTakeovers: [] };
 
   const bans = intendedBans(context);
-  const found = groupBy(await findWeaknesses(start, solved, bans, lab), ({ id }) => id);
+  const found = Map.groupBy(await findWeaknesses(start, solved, bans, lab), ({ id }) => id);
   const stated = fieldsOf(lab?.files['lab.yaml']).tolerated;
   const isMeantToFail = Array.isArray(stated) && stated.includes('takeover-fails');
   const failed = isMeantToFail ? undefined : found.get('takeover-fails');

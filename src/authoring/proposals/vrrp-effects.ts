@@ -1,7 +1,6 @@
 /** Who holds an address of keepalived, now and after a failure. */
 import { addressesOn } from '../../analysis/facts/network';
 import { unitFacts } from '../../analysis/facts/units';
-import { groupBy } from '../../kernel/group';
 import type { ActionFile } from '../../lab/format/schema';
 import type { Translated } from '../../text/translated';
 import type { VrrpInstance } from '../../world/keepalived';
@@ -151,7 +150,7 @@ export function* vrrpEffects({ world, typed }: Context): Effects {
     ),
   );
 
-  for (const [address, routers] of groupBy(all, (each) => each.address)) {
+  for (const [address, routers] of Map.groupBy(all, (each) => each.address)) {
     const names = routers.map(({ machine }) => celText(machine.name)).join(', ');
     const hasAddress = `machines[m].addresses.exists(card, ${celText(address)} in machines[m].addresses[card])`;
     const holders = `[${names}].filter(m, machines[m].running && ${hasAddress})`;

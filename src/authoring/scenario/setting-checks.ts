@@ -1,5 +1,4 @@
 /** Words and checks the settings that a damage or a repair changes. */
-import { groupBy } from '../../kernel/group';
 import type { CheckFile } from '../../lab/format/schema';
 import { mibOf, SIZE_TOLERANCE, selectorIn, valueIn } from '../../lab/grading/state';
 import { inBoth, joined, type Translated } from '../../text/translated';
@@ -60,7 +59,7 @@ function lineText(alike: readonly Change[]): Translated | undefined {
 
 /** Each group is one setting, on one or several machines. */
 export const bySetting = (changes: readonly Change[]): Change[][] => [
-  ...groupBy(changes, ({ subject, key }) => `${selectorIn(subject) ?? ''} ${key}`).values(),
+  ...Map.groupBy(changes, ({ subject, key }) => `${selectorIn(subject) ?? ''} ${key}`).values(),
 ];
 
 /** Those that say something new, each with an id of its own. */

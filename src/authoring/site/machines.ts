@@ -3,7 +3,7 @@
 import { isIpv4 } from '../../network/addresses';
 import { hostnameSetBy, listedBeside, listedNodes, operandHosts, rankOf, relativesIn, shortName } from '../guess/hosts';
 import { ALL_NODES } from '../guess/prompt';
-import { captures, escaped, isMentioned, unique } from '../patterns';
+import { captures, isMentioned, unique } from '../patterns';
 import { hostsLines, type NamedAddress, namedAddresses } from './addresses';
 import { corosyncNodes } from './corosync-nodes';
 import type { Source } from './source';
@@ -52,7 +52,7 @@ function ownerOf(name: string, address: string, hosts: readonly Host[]): Host | 
   );
   return (
     elsewhere.find((host) =>
-      new RegExp(`^${escaped(host.name)}[-_]?[a-z]{2}|[-_]${escaped(host.name)}$`, 'i').test(name),
+      new RegExp(`^${RegExp.escape(host.name)}[-_]?[a-z]{2}|[-_]${RegExp.escape(host.name)}$`, 'i').test(name),
     ) ??
     elsewhere.find(
       (host) =>
@@ -127,7 +127,7 @@ export function hostsOf(source: Source): Host[] {
 
 /** The name with the domain that the exercise most often gives it. */
 export function fullNameOf({ aliases: [name = ''] }: Host, text: string): string | undefined {
-  const pattern = new RegExp(String.raw`(?<![\w.:/-])${escaped(name)}(?:\.[a-z][a-z0-9-]*)+`, 'g');
+  const pattern = new RegExp(String.raw`(?<![\w.:/-])${RegExp.escape(name)}(?:\.[a-z][a-z0-9-]*)+`, 'g');
   const names = captures(text, pattern).filter(
     (each) => !/\.(conf|html?|service|sh|img|qcow2|xml|res|txt|log|key|pub|png|jpg)$/.test(each),
   );

@@ -1,5 +1,4 @@
 /** Describes the BMCs, PDUs, vCenter and VirtualBox that an exercise's fence devices need. */
-import { groupBy } from '../../kernel/group';
 import type { TopologyFile } from '../../lab/format/schema';
 import { SITE_LIMITS } from '../../lab/format/site/schema';
 import { isIpv4 } from '../../network/addresses';
@@ -84,7 +83,7 @@ export function sharedDevicesOf(
     return { ...place, ...loginOf(device) };
   };
 
-  const byPdu = groupBy(
+  const byPdu = Map.groupBy(
     pduDevices(source).filter(hasOwnAddress),
     (device) => names.get(hostOf(device)) ?? hostOf(device),
   );

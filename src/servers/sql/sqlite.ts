@@ -5,6 +5,7 @@ import { fault } from './errors';
 // SQLite's own WebAssembly build, without the JavaScript that comes with it. What `loadSqlite` hands it is all that it can
 // reach: no files, no network, no clock but the one that it is told.
 // It stays at 3.51: later builds write 1.1 * 3 as 3.3000000000000003, which a real server's decimals never show.
+// 3.55 has SQLITE_DBCONFIG_FP_DIGITS for that, but its WebAssembly build answers it with an error.
 
 export type Value = string | number | bigint | null;
 /** A function's result that stays a fraction even if it is whole. */
