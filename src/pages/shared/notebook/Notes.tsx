@@ -27,7 +27,7 @@ export function Notes({ notes, source, areErrors }: Props) {
     return (
       <div key={at} className={areErrors ? styles.failure : styles.note}>
         {step ? <StepLink step={step} /> : hasLine && `${t.line(line)}: `}
-        <InlineCode text={`${translate(message)} ${translate(cure)}`} />
+        <InlineCode text={`${translate(message)} → ${translate(cure)}`} />
       </div>
     );
   });

@@ -9,10 +9,10 @@ import { StepLink } from './StepLink';
 import { failedSteps } from './session';
 
 /** What is running, what failed, and what the author is still asked. */
-export function Status({ showPlan = focusPlan }: { showPlan?: () => void }) {
+export function Status() {
   const t = useMessages(notebookMessages);
   const translate = useTranslate();
-  const { session } = useNotebookHost();
+  const { session, showSteps = focusPlan } = useNotebookHost();
   const state = useNotebook((all) => all);
   const { stage, progress, exercise, problems, earlierTexts } = state;
 
@@ -52,7 +52,7 @@ export function Status({ showPlan = focusPlan }: { showPlan?: () => void }) {
         </div>
       )}
       {needsConfirmation(exercise) && (
-        <button type="button" className="button" onClick={showPlan}>
+        <button type="button" className="button" onClick={showSteps}>
           {t.plan.review}
         </button>
       )}

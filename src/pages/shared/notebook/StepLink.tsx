@@ -1,4 +1,6 @@
+import { flushSync } from 'react-dom';
 import type { ExerciseStep } from '../../../authoring/explicit/model';
+import { useNotebookHost } from './context';
 import styles from './notebook.module.css';
 
 export const stepId = (index: number): string => `notebook-step-${index}`;
@@ -10,8 +12,14 @@ export function focusStep(index: number): void {
 }
 
 export function StepLink({ step: { index, text, reading } }: { step: ExerciseStep }) {
+  const { showSteps } = useNotebookHost();
+  const show = () => {
+    flushSync(() => showSteps?.());
+    focusStep(index);
+  };
+
   return (
-    <button type="button" className={styles.link} onClick={() => focusStep(index)}>
+    <button type="button" className={styles.link} onClick={show}>
       {index + 1}. {reading.file ?? text.split('\n')[0]}
     </button>
   );

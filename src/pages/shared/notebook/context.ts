@@ -7,6 +7,8 @@ interface NotebookHost {
   readonly session: NotebookSession;
   /** Opens a terminal on the machines as they are just before this step. */
   readonly openTerminal: (step: number) => void;
+  /** For a page that doesn't always show the steps. */
+  readonly showSteps?: () => void;
 }
 
 export const NotebookContext = createContext<NotebookHost | null>(null);

@@ -71,6 +71,9 @@ test('a notebook opens in the steps with its goals, and no step changes it', { t
   render(<ScenarioView />);
   expect(goalList().getByRole('checkbox', { name: 'The board says that we are closed.' })).toBeTruthy();
 
+  fireEvent.click(screen.getAllByRole('button', { name: '3. useradd editor' })[0]!);
+  expect(document.activeElement).toBe(screen.getByRole('group', { name: 'Step 3' }));
+
   for (const name of ['Choose a cluster', 'Set it up', 'Build it', 'Write the ticket', 'Choose the test'])
     fireEvent.click(screen.getByRole('button', { name }));
 

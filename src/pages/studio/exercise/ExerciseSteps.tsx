@@ -36,7 +36,15 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
   const state = useStore(session.store);
   const [terminalAt, openTerminal] = useState<number>();
   const closeTerminal = useCallback(() => openTerminal(undefined), []);
-  const host = useMemo(() => ({ session, openTerminal }), [session]);
+  const open = useCallback(
+    (name: StepName) => {
+      readEditedText(session);
+      closeTerminal();
+      openExerciseStep(name);
+    },
+    [session, closeTerminal],
+  );
+  const host = useMemo(() => ({ session, openTerminal, showSteps: () => open('repair') }), [session, open]);
   const scenario = useMemo(() => scenarioOfBuilt(files), [files]);
 
   // A correction, such as Undo, may move the step that the terminal stands before.
@@ -52,12 +60,6 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
   const isBroken = !isBuiltDifferently && Boolean(state.lab?.problems.length);
   const lacksWork = (name: StepName) =>
     (name === 'test' && isBroken) || (obstacle !== null && STEP_OF[obstacle] === name);
-
-  const open = (name: StepName) => {
-    readEditedText(session);
-    closeTerminal();
-    openExerciseStep(name);
-  };
 
   const screen = () => {
     if (step === 'ticket' || (!state.exercise && state.stage === 'stopped')) return <TextStep />;
@@ -75,7 +77,7 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
 
   const status = state.text !== '' && (
     <div className={shared.summary}>
-      <Status showPlan={() => open('repair')} />
+      <Status />
     </div>
   );
 
