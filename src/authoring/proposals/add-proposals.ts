@@ -3,6 +3,12 @@ import { fieldsOf, uniqueId, withItems } from '../lab-yaml';
 import type { ProposedGoal } from './goal-of';
 import type { Proposal, Tolerated } from './proposal';
 
+/**
+ * Without a title, a promise follows the interface's language, which is often English for a Korean class. An English lab
+ * does without, and so keeps its revision when it is imported again.
+ */
+const TITLES_PROMISES: Readonly<Record<Language, boolean>> = { ko: true, en: false };
+
 /** The ids that the proposed goals get in a lab.yaml. */
 export function idsFor(proposals: readonly Proposal[]): Map<Proposal, string> {
   const ids = new Map<Proposal, string>();
@@ -20,9 +26,8 @@ export function addProposals(
   const goals = [...idsFor(chosen)].flatMap(([{ goal }, id]) =>
     goal ? { id, ...(language ? inOneLanguage(goal, language) : goal) } : [],
   );
-  // Without a title, a promise follows the interface's language, which is often English for a Korean class.
   const promises = chosen.flatMap(({ promise, text }) =>
-    promise ? { ...(language === 'ko' && { title: text.ko }), ...promise } : [],
+    promise ? { ...(language && TITLES_PROMISES[language] && { title: text[language] }), ...promise } : [],
   );
   const withGoals = withItems(source, 'goals', goals);
   const withPromises = withGoals && withItems(withGoals, 'promises', promises);
