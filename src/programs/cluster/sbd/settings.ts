@@ -11,15 +11,19 @@ export function configPath(machine: Machine): string {
   return profileOf(machine).sbd.config;
 }
 
-/** The assignments of the configuration, quotes taken off. */
-export function readConfig(machine: Machine): Map<string, string> {
+/** The assignments of the configuration as they are written, which is how pcs shows and copies them. */
+export function readAssignments(machine: Machine): Map<string, string> {
   const lines = (readFileIfThere(machine, configPath(machine)) ?? '').split('\n');
   const found = lines.flatMap((line) => {
     const [, name, value = ''] = /^\s*(SBD_\w+)=(.*)$/.exec(line) ?? [];
-    return name === undefined ? [] : [[name, value.trim().replace(/^(["'])(.*)\1$/, '$2')] as const];
+    return name === undefined ? [] : [[name, value.trim()] as const];
   });
   return new Map(found);
 }
+
+/** The assignments of the configuration, quotes taken off. */
+export const readConfig = (machine: Machine): Map<string, string> =>
+  new Map([...readAssignments(machine)].map(([name, value]) => [name, value.replace(/^(["'])(.*)\1$/, '$2')]));
 
 export interface SbdSettings {
   /** The node's name in the slots. */

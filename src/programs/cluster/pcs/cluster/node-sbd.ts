@@ -1,5 +1,5 @@
 /** The part of `pcs cluster node add` that gives the new node the cluster's sbd. */
-import { readConfig } from '../../sbd/settings';
+import { readAssignments } from '../../sbd/settings';
 import type { Pcs } from '../context';
 import { sbdModeOf } from '../quorum/tie-breaker';
 import { error, quoteList } from '../reports';
@@ -41,6 +41,6 @@ export function planSbd(pcs: Pcs, node: string, { watchdog, devices }: SbdHardwa
   return {
     watchdogOf: () => own.SBD_WATCHDOG_DEV,
     disksOf: () => devices,
-    configOf: () => formatSbdConfig([...readConfig(machine), ...Object.entries(own)]),
+    configOf: () => formatSbdConfig([...readAssignments(machine), ...Object.entries(own)]),
   };
 }

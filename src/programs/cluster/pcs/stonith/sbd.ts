@@ -1,5 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
-import { disksIn, readConfig } from '../../sbd/settings';
+import { disksIn, readAssignments, readConfig } from '../../sbd/settings';
 import { watchdogs } from '../../sbd/watchdog';
 import { pythonJson } from '../cluster/config';
 import type { Pcs } from '../context';
@@ -73,7 +73,7 @@ async function disks(pcs: Pcs): Promise<void> {
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0) throw new PcsUsageError();
   const nodes = localConf(pcs).nodes.map(({ name }) => name);
-  const answers = await askHosts(pcs, readKnownHosts(pcs), nodes, async ({ machine }) => [...readConfig(machine)]);
+  const answers = await askHosts(pcs, readKnownHosts(pcs), nodes, async ({ machine }) => [...readAssignments(machine)]);
   for (const { host, contact } of answers)
     if (contact.kind !== 'connected') pcs.report(contactReport(host, contact, true));
   const [first] = answers.flatMap(({ value }) => (value ? [value] : []));
@@ -90,7 +90,7 @@ async function config(pcs: Pcs, args: string[]): Promise<void> {
 
 function localConfig(pcs: Pcs, args: string[]): void {
   if (args.length > 0) throw new PcsUsageError();
-  pcs.print(pythonJson(Object.fromEntries(readConfig(pcs.process.machine))));
+  pcs.print(pythonJson(Object.fromEntries(readAssignments(pcs.process.machine))));
 }
 
 /** `pcs stonith sbd device setup` */
