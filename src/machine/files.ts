@@ -9,6 +9,7 @@ import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
 import { followExecutables } from './executables';
 import { contentOf, portableKey, settleProgram } from './program-files';
+import { mayLink } from './protected-files';
 import { keepTypes, labelled, mountType, typeAt } from './selinux/inode-labels';
 import { noteChange, noteMove, setUnsynced } from './unsynced';
 import {
@@ -66,6 +67,7 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
   if (source.inode.kind === 'directory') throw new FileError('EPERM', existing);
   if (target.inode) throw new FileError('EEXIST', path);
   if (source.on.tree !== target.on.tree) throw new FileError('EXDEV', path);
+  if (!mayLink(machine, source.inode, as)) throw new FileError('EPERM', path);
   if (source.inode.kind !== 'file') {
     addEntry(machine, target, { ...source.inode }, path, options);
     return;

@@ -43,6 +43,23 @@ export function actorOn(volume: Volume | undefined, actor: Actor | null = null):
   return isSquashed ? { uid: squash.uid, gid: squash.gid, groups: [] } : actor;
 }
 
+/** The value of `fs.protected_NAME`. Both distributions turn these on at boot. */
+export function protection(machine: Machine, name: 'hardlinks' | 'symlinks' | 'regular'): number {
+  const found = walk(machine, `/proc/sys/fs/protected_${name}`, {}, true);
+  return typeof found !== 'string' && found.inode?.kind === 'file' ? Number(found.inode.content) : 1;
+}
+
+const STICKY = 0o1000;
+
+/**
+ * Whether somebody else has put a file into a directory such as /tmp, where it could be a trap. `sharedWith` has the
+ * write permissions that make the directory a shared one.
+ */
+export function isPlanted(directory: Directory, inode: Inode, actor: Actor, sharedWith = 0o002): boolean {
+  const isShared = (directory.mode & STICKY) !== 0 && (directory.mode & sharedWith) !== 0;
+  return isShared && actor !== OPENER && inode.uid !== actor.uid && inode.uid !== directory.uid;
+}
+
 /** The file system that contains a path. Without `graft`, it is the machine's system disk. */
 interface Filesystem {
   readonly tree: FileTree;
@@ -143,6 +160,7 @@ export function walk(
       const deleted = last && name === 'exe' ? deletedExecutableIn(machine, level.path) : undefined;
       if (deleted) return { path: inode.target, inode: deleted, parent: directory, name, on };
 
+      if (last && actor && isPlanted(directory, inode, actor) && protection(machine, 'symlinks')) return 'EACCES';
       if (++links > SYMLINK_LIMIT) return 'ELOOP';
       if (inode.target.startsWith('/')) level = top;
       names = [...namesOf(inode.target), ...names.slice(next)];

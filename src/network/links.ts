@@ -6,6 +6,7 @@ import type { InterfaceAddress, Nic } from '../world/network';
 import type { World } from '../world/world';
 import { broadcastOf, inPrefix, linkLocalOf } from './addresses';
 import { hasCarrier } from './interfaces';
+import { promotesSecondaries } from './sysctl';
 
 function nicOf(machine: Machine, name: string): Nic {
   const nic = machine.network.nics.find((candidate) => candidate.name === name);
@@ -120,8 +121,8 @@ function defaultBroadcast(address: string, prefix: number, options: AddressOptio
 }
 
 /**
- * Takes an address off a NIC. With a primary address its secondary ones go too, as the kernel does by default. Returns
- * false when the NIC doesn't have it (EADDRNOTAVAIL).
+ * Takes an address off a NIC. With a primary address its secondary ones go too, unless the first of them is promoted.
+ * Returns false when the NIC doesn't have it (EADDRNOTAVAIL).
  */
 export function removeAddress(
   world: World,
@@ -135,13 +136,15 @@ export function removeAddress(
   const nic = nicOf(machine, nicName);
   const found = nic.addresses.find((own) => own.address === address && (prefix === undefined || own.prefix === prefix));
   if (!found) return false;
+  const isDependent = (own: InterfaceAddress) =>
+    !found.secondary &&
+    own.secondary &&
+    own.prefix === found.prefix &&
+    inPrefix(own.address, found.address, found.prefix);
+  const heir = nic.addresses.find((own) => isDependent(own) && promotesSecondaries(machine, nicName));
+  if (heir) heir.secondary = false;
   const gone = (own: InterfaceAddress) =>
-    own === found ||
-    (prefix === undefined && own.address === found.address) ||
-    (!found.secondary &&
-      own.secondary &&
-      own.prefix === found.prefix &&
-      inPrefix(own.address, found.address, found.prefix));
+    own === found || (prefix === undefined && own.address === found.address) || (!heir && isDependent(own));
   const removed = nic.addresses.filter(gone);
   nic.addresses = nic.addresses.filter((own) => !gone(own));
   for (const own of removed) {

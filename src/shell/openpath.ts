@@ -2,6 +2,7 @@ import { randomWord } from '../kernel/random';
 import { entryOf } from '../kernel/records';
 import { textOf } from '../machine/bytes';
 import { actorAt, FileError, normalizePath, pathFrom, permitted, realPath, stat } from '../machine/files';
+import { isProtectedFromCreating } from '../machine/protected-files';
 import { SOFTDOG_MAJOR } from '../machine/softdog';
 import { noticeNotSimulated } from '../machine/support-notice';
 import type { Inode } from '../world/file';
@@ -21,6 +22,8 @@ export interface OpenMode {
   readonly truncate?: boolean;
   /** Fail with EEXIST where a regular file exists (noclobber). */
   readonly exclusive?: boolean;
+  /** Open an existing file without asking to create it, as cp does. */
+  readonly reuses?: boolean;
 }
 
 const WATCHDOG = { major: 10, minor: 130 };
@@ -62,6 +65,7 @@ export async function openPath(caller: BoundProcess, path: string, mode: OpenMod
   if (inode && mode.exclusive) throw new FileError('EEXIST', path);
   if (inode && mode.read && !permitted(inode, actorAt(machine, full, as), 4)) throw new FileError('EACCES', path);
   if (mode.write) {
+    if (inode && !mode.reuses && isProtectedFromCreating(machine, full, as)) throw new FileError('EACCES', path);
     createForWriting(caller.running.table.runtime, caller.machineName, full, {
       as,
       mode: 0o666 & ~caller.running.umask,
@@ -175,11 +179,13 @@ export async function openInput(process: Process, path: string): Promise<Input &
 export async function openOutput(
   process: Process,
   path: string,
-  mode: { append?: boolean } = {},
+  mode: Pick<OpenMode, 'append' | 'reuses'> = {},
 ): Promise<Output & { close(): void }> {
   const caller = boundProcess(process);
   const append = mode.append ?? false;
-  const file = (await openPath(caller, path, { read: false, write: true, append, truncate: !append })).retain();
+  const file = (
+    await openPath(caller, path, { ...mode, read: false, write: true, append, truncate: !append })
+  ).retain();
   return closable(caller, file, new BoundOutput(caller, file));
 }
 

@@ -30,6 +30,7 @@ export const CENTOS_STREAM_9: Profile = {
     hasScsiList: true,
     moduleExtension: '.ko.xz',
     modularWatchdog: false,
+    protectedRegular: 1,
     dmesgRestrict: false,
   },
   systemd: {
@@ -101,7 +102,7 @@ export const CENTOS_STREAM_9: Profile = {
   },
 
   networkConfig: 'NetworkManager',
-  reversePathFilter: 1,
+  interfaceParameters: { rp_filter: 1, promote_secondaries: 1 },
   firewalld: { interpreter: '/usr/bin/python3 -s', usesNetworkManager: true, extraServices: ['cockpit'] },
   ssh: {
     banner: 'SSH-2.0-OpenSSH_8.7',

@@ -24,6 +24,7 @@ export const DEBIAN_12: Profile = {
     hasScsiList: false,
     moduleExtension: '.ko',
     modularWatchdog: true,
+    protectedRegular: 2,
     dmesgRestrict: true,
   },
   systemd: {
@@ -72,7 +73,7 @@ export const DEBIAN_12: Profile = {
   },
 
   networkConfig: 'ifupdown',
-  reversePathFilter: 0,
+  interfaceParameters: { rp_filter: 0, promote_secondaries: 0 },
   firewalld: { interpreter: '/usr/bin/python3', usesNetworkManager: false, extraServices: [] },
   ssh: {
     banner: 'SSH-2.0-OpenSSH_9.2p1 Debian-2+deb12u2',

@@ -28,6 +28,8 @@ interface SystemFacts {
     moduleExtension: string;
     /** Whether the watchdog core is a loaded module; otherwise it is built in. */
     modularWatchdog: boolean;
+    /** `fs.protected_regular`: 1 guards sticky directories that all can write to, and 2 also those of a group. */
+    protectedRegular: 1 | 2;
     /** Whether only root may read the kernel's log. */
     dmesgRestrict: boolean;
   };
@@ -93,8 +95,8 @@ interface SystemFacts {
 interface NetworkFacts {
   /** The tool that configures network interfaces on a fresh installation. */
   networkConfig: 'NetworkManager' | 'ifupdown';
-  /** The `rp_filter` that interfaces get at boot: 0 is off, and 1 is strict. */
-  reversePathFilter: 0 | 1;
+  /** The parameters in `net.ipv4.conf` that interfaces get at boot. An `rp_filter` of 1 is strict. */
+  interfaceParameters: { rp_filter: 0 | 1; promote_secondaries: 0 | 1 };
   firewalld: {
     interpreter: string;
     /**

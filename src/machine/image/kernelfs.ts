@@ -89,6 +89,8 @@ function placeDisks(machine: Machine, time: number): void {
 const SYSCTL: readonly (readonly [string, string])[] = [
   ['fs/file-max', '9223372036854775807'],
   ['fs/aio-max-nr', '65536'],
+  ['fs/protected_hardlinks', '1'],
+  ['fs/protected_symlinks', '1'],
   ['kernel/ostype', 'Linux'],
   ['kernel/panic', '0'],
   ['kernel/panic_on_oops', '1'],
@@ -103,6 +105,7 @@ const SYSCTL: readonly (readonly [string, string])[] = [
   ...['all', 'default', 'lo'].flatMap((scope) =>
     ['arp_ignore', 'arp_announce'].map((name) => [`net/ipv4/conf/${scope}/${name}`, '0'] as const),
   ),
+  ['net/ipv4/conf/all/promote_secondaries', '0'],
   ['net/ipv4/conf/all/rp_filter', '0'],
   ['net/ipv4/tcp_keepalive_intvl', '75'],
   ['net/ipv4/tcp_keepalive_probes', '9'],
@@ -162,7 +165,9 @@ function fillProc(machine: Machine, time: number): void {
     writeFile(machine, path, content, { time, mode, makeParents: true });
   for (const [name, value] of SYSCTL) write(`/proc/sys/${name}`, `${value}\n`, 0o644);
   for (const scope of ['default', 'lo', ...machine.network.nics.map(({ name }) => name)])
-    write(`/proc/sys/net/ipv4/conf/${scope}/rp_filter`, `${profileOf(machine).reversePathFilter}\n`, 0o644);
+    for (const [name, value] of Object.entries(profileOf(machine).interfaceParameters))
+      write(`/proc/sys/net/ipv4/conf/${scope}/${name}`, `${value}\n`, 0o644);
+  write('/proc/sys/fs/protected_regular', `${profileOf(machine).kernel.protectedRegular}\n`, 0o644);
   write('/proc/sys/vm/drop_caches', '', 0o200).control = true;
   if (machine.virtualization !== 'container') write('/proc/sysrq-trigger', '', 0o200).control = true;
   write('/proc/swaps', SWAPS_HEADING);

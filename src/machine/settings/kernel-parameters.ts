@@ -5,7 +5,7 @@ const pattern = (names: string) => new LenientRegExp(`^(${namesIn(names.replaceA
 
 /** Parameters that guides for clusters, databases and load balancers set, and that /proc/sys lacks here. */
 const ABSENT =
-  pattern(`fs.(inotify.max_user_(instances|watches)|nr_open|suid_dumpable|may_detach_mounts|protected_(hard|sym)links)
+  pattern(`fs.(inotify.max_user_(instances|watches)|nr_open|suid_dumpable|may_detach_mounts|protected_(hardlinks|symlinks|regular|fifos))
   fs.nfs.(nlm_(tcp|udp)port|nlm_grace_period|nsm_local_state) sunrpc.tcp_(max_)?slot_table_entries
   kernel.(core_pattern|core_uses_pid|dmesg_restrict|domainname|hung_task_(panic|timeout_secs)|kptr_restrict|msgm(ax|nb|ni))
   kernel.(nmi_watchdog|numa_balancing|printk|sched_rt_(runtime|period)_us|sem|shmmni|threads-max|watchdog(_thresh)?)

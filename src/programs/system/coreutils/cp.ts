@@ -112,7 +112,7 @@ async function copyOne(process: Process, from: string, to: string, options: Pars
 /** Of a device, what it holds is copied: `cp /dev/null log` empties a file. */
 export async function pour(process: Process, source: string, destination: string): Promise<void> {
   const input = await openInput(process, source);
-  const output = await openOutput(process, destination);
+  const output = await openOutput(process, destination, { reuses: true });
   for (let part = await input.read(); part !== null; part = await input.read()) await output.write(part);
 }
 
