@@ -1,7 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import type { Directory } from '../../world/file';
 import type { Machine } from '../../world/machine';
-import { expandSpecifiers, templateOf, UnitDefinition, unitType } from '../unitfile';
+import { escapePath, expandSpecifiers, templateOf, UnitDefinition, unitType } from '../unitfile';
 import {
   ADMINISTRATOR_PATH,
   definitionOf,
@@ -55,6 +55,7 @@ export class UnitGraph {
     const names = definition.words('Unit', kind).map((word) => expandSpecifiers(word, unit, machine.hostname));
     if (kind === 'Wants') names.push(...links(machine, unit, 'wants', this.#search));
     if (kind === 'Requires') names.push(...links(machine, unit, 'requires', this.#search));
+    if (kind === 'Requires' || kind === 'After') names.push(...this.#neededMounts(machine, unit));
     names.push(...this.#implied(machine, unit, kind));
     const real = names.map((name) => this.#realName(machine, name));
     const result = [...new Set(real)].filter((name) => name !== unit);
@@ -83,6 +84,17 @@ export class UnitGraph {
     const name = this.#realNames.get(unit) ?? findUnitFile(machine, unit, this.#search).name;
     this.#realNames.set(unit, name);
     return name;
+  }
+
+  /** The mount units on the way to the paths of `RequiresMountsFor`. A mount without a unit file is not waited for. */
+  #neededMounts(machine: Machine, unit: string): string[] {
+    return this.#definition(machine, unit)
+      .words('Unit', 'RequiresMountsFor')
+      .map((word) => expandSpecifiers(word, unit, machine.hostname))
+      .filter((path) => path.startsWith('/'))
+      .map((path) => path.split('/').filter(Boolean))
+      .flatMap((parts) => parts.map((_, at) => `${escapePath(`/${parts.slice(0, at + 1).join('/')}`)}.mount`))
+      .filter((mount) => this.#definition(machine, mount).last('Mount', 'What') !== undefined);
   }
 
   /** Returns the implicit dependencies of a unit's type. Most apply only with `DefaultDependencies=yes`. */

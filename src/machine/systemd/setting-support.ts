@@ -12,10 +12,9 @@ const UNIT: SupportTable = {
   works: `Description Documentation SourcePath DefaultDependencies StopWhenUnneeded RefuseManualStart RefuseManualStop
     AllowIsolate CollectMode Requires Requisite Wants BindsTo PartOf Conflicts Before After OnFailure OnSuccess
     PropagatesReloadTo StartLimitIntervalSec StartLimitBurst StartLimitAction FailureAction SuccessAction Alias
-    Also DefaultInstance RequiredBy WantedBy ${CHECKS.replace(/\w+/g, 'Condition$& Assert$&')}`,
+    Also DefaultInstance RequiredBy WantedBy RequiresMountsFor ${CHECKS.replace(/\w+/g, 'Condition$& Assert$&')}`,
   restUnsimulated: true,
-  decisive:
-    'RequiresMountsFor Upholds BindTo PropagatesStopTo StopPropagatedFrom JobTimeoutSec JobTimeoutAction StartLimitInterval',
+  decisive: 'Upholds BindTo PropagatesStopTo StopPropagatedFrom JobTimeoutSec JobTimeoutAction StartLimitInterval',
 };
 
 /** The harmless settings tune scheduling, accounting and what is logged about a process. */
