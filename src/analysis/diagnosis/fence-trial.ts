@@ -5,7 +5,7 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Cluster, ClusterNode } from '../facts/clusters';
 import { modelOf } from '../facts/model';
-import { hasKeyToMountedDisk, keyedDisks } from '../facts/san';
+import { hasKeyToUsedDisk, keyedDisks } from '../facts/san';
 import { on } from './cause';
 import { experiment, pauseOf, TIMED_OUT } from './experiment';
 import { withOnlyLevel } from './only-level';
@@ -114,5 +114,5 @@ function isCutOff(before: World, after: World, peer: ClusterNode, target: Cluste
 
   // A device that was deleted or corrected leaves its keys behind. On a disk that nothing uses they do no harm.
   const isOnlyMethod = unfencing.every((id) => devices.includes(id));
-  return keysLeft < keys && isOnlyMethod && !hasKeyToMountedDisk(target.machine, after);
+  return keysLeft < keys && isOnlyMethod && !hasKeyToUsedDisk(target.machine, after);
 }

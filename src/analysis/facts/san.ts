@@ -5,10 +5,10 @@ import { savedText } from '../../programs/storage/target/saved-form';
 import { configuredName, setting } from '../../servers/iscsid/settings';
 import { isOn } from '../../servers/lio/settings';
 import { allGroups, lioOf, saveFile } from '../../servers/lio/state';
-import { disksBelow } from '../../storage/devices';
-import { mountsOf } from '../../storage/mounts';
+import { devicesOn, disksBelow, isInUse } from '../../storage/devices';
 import type { Backstore } from '../../world/lio';
 import type { Machine } from '../../world/machine';
+import type { BlockDevice } from '../../world/storage';
 import type { World } from '../../world/world';
 
 /** A machine's iSCSI target configuration. */
@@ -111,15 +111,20 @@ function keyedBackstores(machine: Machine, { machines }: World): Backstore[] {
 /** How many reserved disks a machine holds a key for. Fencing by disk takes its keys and leaves it running. */
 export const keyedDisks = (machine: Machine, world: World): number => keyedBackstores(machine, world).length;
 
-/** The serial numbers of the disks below a machine's mounted file systems. */
-const mountedSerials = (machine: Machine): string[] =>
+/** An active volume or mirror is ready to be written to. A bare multipath map or partition is there for every disk. */
+function isUsed(machine: Machine, device: BlockDevice): boolean {
+  if (device.type === 'lvm' || device.backing.driver === 'drbd') return true;
+  return devicesOn(machine, device.name).length === 0 && isInUse(machine, device);
+}
+
+const usedSerials = (machine: Machine): string[] =>
   Object.values(machine.devices ?? {})
-    .filter((device) => mountsOf(machine, device).length > 0)
+    .filter((device) => isUsed(machine, device))
     .flatMap((device) => disksBelow(machine, device))
     .flatMap(({ drive }) => drive?.serial ?? []);
 
-/** Whether a machine holds a key for a disk that it or another machine has mounted. */
-export function hasKeyToMountedDisk(machine: Machine, world: World): boolean {
-  const mounted = Object.values(world.machines).flatMap(mountedSerials);
-  return keyedBackstores(machine, world).some(({ serial }) => mounted.includes(serial));
+/** Whether a machine holds a key for a disk that it or another machine uses. */
+export function hasKeyToUsedDisk(machine: Machine, world: World): boolean {
+  const used = Object.values(world.machines).flatMap(usedSerials);
+  return keyedBackstores(machine, world).some(({ serial }) => used.includes(serial));
 }

@@ -171,10 +171,11 @@ describe('with keys on a second disk', RELEASE_ONLY, () => {
     expect(await flawsOf(await withTwoDevices())).toEqual(expect.arrayContaining(ALL_NODES));
   });
 
-  test('the keys of a deleted device matter only once that disk is mounted', async () => {
+  test('the keys of a deleted device matter only once that disk is used', async () => {
     const world = await changed(await withTwoDevices(), 'pcs stonith delete other');
 
     expect(await flawsOf(world)).toEqual([]);
     expect(await flawsOf(await changed(world, 'mkfs.xfs /dev/sdc && mount /dev/sdc /mnt'))).toEqual(ALL_NODES);
+    expect(await flawsOf(await changed(world, 'vgcreate spare /dev/sdc && lvcreate -L 8M spare'))).toEqual(ALL_NODES);
   });
 });
