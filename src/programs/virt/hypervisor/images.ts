@@ -4,6 +4,7 @@ import { QCOW2_MAGIC } from '../../../machine/domain';
 import { type Actor, FileError, fileSize, peekInode, placeInode, readFile, writeFile } from '../../../machine/files';
 import { makeMachine } from '../../../machine/image';
 import { outerWorld } from '../../../machine/node-view';
+import { noticeNotSimulated } from '../../../machine/support-notice';
 import { selfContained, systemOf } from '../../../machine/system';
 import { findDevice } from '../../../storage/devices';
 import { devicePlace } from '../../../storage/guest-disk';
@@ -164,7 +165,9 @@ export function changeImage(
   const before = contentsOf(world, host, path);
   const { allocation } = footprint(host, path);
   const extents = before.extents.filter(({ offset }) => offset < image.capacity);
-  // A system's root file system reaches to the disk's end.
+  // A system's root file system reaches to the disk's end. On a real guest, only cloud-init would grow it.
+  if (image.capacity > before.capacity && before.system && !before.system.packages['cloud-init'])
+    noticeNotSimulated(world, host.name, `leaving the root file system in ${path} at its old size`);
   writeImage(
     world,
     host,
