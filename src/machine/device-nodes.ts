@@ -25,7 +25,7 @@ export function linksOf({ links, mapping, signature, partition }: BlockDevice): 
   const all = [...links];
   if (mapping) all.push(`mapper/${mapping}`, `disk/by-id/dm-name-${mapping}`);
   if (signature?.type === 'LVM2_member') all.push(`disk/by-id/lvm-pv-uuid-${signature.uuid}`);
-  else if (signature) all.push(`disk/by-uuid/${signature.uuid}`);
+  else if (signature && signature.type !== 'drbd') all.push(`disk/by-uuid/${signature.uuid}`);
   if (signature?.label) all.push(`disk/by-label/${escaped(signature.label)}`);
   if (partition) all.push(`disk/by-partuuid/${partition.uuid}`);
   if (partition?.name) all.push(`disk/by-partlabel/${escaped(partition.name)}`);

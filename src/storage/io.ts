@@ -113,7 +113,7 @@ export function writeContent(place: Place | undefined, content: Content | null, 
   return writeRange(place, { start: offset, end: offset + SECTOR }, content ? [{ offset, content }] : []);
 }
 
-/** Returns the signature that blkid would find on a device now. */
+/** Returns the signature of what a device begins with. */
 export function readSignature(place: Place | undefined): Signature | undefined {
   const content = contentAt(place);
   return content && 'signature' in content ? content.signature : undefined;

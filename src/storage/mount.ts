@@ -15,6 +15,7 @@ import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
 import { copyOfTree, isWritable, writeBack, writeBackAtUnmount } from './cache';
 import { devicePath, findDevice, isBusy, isTag } from './devices';
+import { mirrorMarkOf } from './drbd/signature';
 import { type FilesystemDriver, filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
 import { ioFailure, type Place, placeOf, readContent, readSignature, writeContent } from './io';
@@ -216,6 +217,10 @@ function readSuperblock(
 function mountDevice(world: World, machine: Machine, device: BlockDevice, request: MountRequest): MountOutcome {
   const { target, type, options } = request;
   const source = devicePath(device);
+  if ((type ?? 'auto') === 'auto' && mirrorMarkOf({ world, machine, device })) {
+    traceRefused('filesystem.other', machine.name, source, 'drbd');
+    return refusal(target, "unknown filesystem type 'drbd'");
+  }
   const present = mountsOf(machine, device);
   const clash = present.find((mount) => mount.target === target || isWrongType(type, mount.type));
   if (clash && isWrongType(type, clash.type)) kernelLog(world, machine.name, `${source}: Can't open blockdev`, 3);

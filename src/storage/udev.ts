@@ -8,6 +8,7 @@ import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
 import { followDevices } from './device-units';
 import { blockDevices, deviceNamed, devicesOn, freeMapperDevice, isInUse } from './devices';
+import { visibleSignature } from './drbd/signature';
 import { contentAt, ioFailure, placeOf, readContent } from './io';
 
 declare module '../kernel/events' {
@@ -73,10 +74,11 @@ export function probe(world: World, machine: Machine, name: string): void {
   const device = entryOf(machine.devices, name);
   if (!device) return;
   removeLinks(machine, device, timeOf(world));
-  const content = contentAt(placeOf(world, machine, name));
+  const place = placeOf(world, machine, name);
+  const [content, signature] = [contentAt(place), visibleSignature(place)];
   delete device.signature;
   delete device.table;
-  if (content && 'signature' in content) device.signature = { ...content.signature };
+  if (signature) device.signature = { ...signature };
   if (content?.kind === 'partitions') device.table = { scheme: content.scheme, id: content.id };
   placeNode(machine, device, timeOf(world));
 }

@@ -18,7 +18,7 @@ const FENCING =
 const CUT = 'firewall-cmd -q --remove-port=7788/tcp';
 const HEAL = 'firewall-cmd -q --add-port=7788/tcp';
 const writing = (name: string) => `mount /dev/drbd0 /mnt && touch /mnt/${name} && umount /mnt`;
-const listing = (device: string) => `mount -o ro ${device} /mnt; ls /mnt; umount /mnt`;
+const listing = (device: string) => `mount -t xfs -o ro ${device} /mnt; ls /mnt; umount /mnt`;
 
 function labOf(world: World) {
   const simulation = Simulation.ofFork(world).writingThrough();
@@ -214,7 +214,7 @@ describe('DRBD', { timeout: 60_000 }, () => {
     await configure('net { verify-alg sha1; }');
     const verify = 'drbdadm wait-sync r0; drbdadm verify r0; drbdadm wait-sync r0; drbdsetup status -s';
     expect(await run('node2', verify)).toContain('out-of-sync:0 ');
-    await run('node2', 'drbdadm down r0; mount /dev/vdb /mnt; touch /mnt/stray; umount /mnt; drbdadm up r0');
+    await run('node2', 'drbdadm down r0; mount -t xfs /dev/vdb /mnt; touch /mnt/stray; umount /mnt; drbdadm up r0');
     expect(await run('node2', verify)).toContain('out-of-sync:4 ');
     expect(await run('node2', `drbdadm invalidate r0; ${verify}`)).toContain('out-of-sync:0 ');
   });

@@ -28,7 +28,9 @@ export function formattedDevices({ before, after, machine }: Step): string[] {
   const uuids = new Set(known.map(({ signature }) => signature?.uuid));
 
   return Object.entries(devicesIn(after, machine)).flatMap(([id, device]) => {
-    const isNew = device.signature !== undefined && !uuids.has(device.signature.uuid);
+    const { signature } = device;
+    // DRBD's metadata goes beside the data.
+    const isNew = signature !== undefined && signature.type !== 'drbd' && !uuids.has(signature.uuid);
     return isNew && Object.hasOwn(devicesIn(before, machine), id) ? devicePath(device) : [];
   });
 }

@@ -26,8 +26,9 @@ export const disks: Source = {
 
       const key = `disk ${devicePath(device)}`;
       yield { key, now: diskSize(device.size / 2 ** 20) };
-      // What is on a DRBD device can be read only while it is Primary.
-      yield { key: `${key} format`, now: device.signature?.type ?? false, isDetail: device.name.startsWith('drbd') };
+      const format = device.signature?.type ?? false;
+      // What is on a DRBD device can be read only while it is Primary, and the resource stands for its metadata.
+      yield { key: `${key} format`, now: format, isDetail: device.name.startsWith('drbd') || format === 'drbd' };
       yield { key: `${key} table`, now: device.table?.scheme ?? false };
       if (device.type === 'mpath') yield { key: `${key} paths`, now: String(device.below.length) };
     }

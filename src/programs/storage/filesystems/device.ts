@@ -2,7 +2,9 @@ import { FileError, normalizePath, realPath, stat } from '../../../machine/files
 import type { Process } from '../../../shell/process';
 import { changeFilesystem } from '../../../storage/cache';
 import { findDevice } from '../../../storage/devices';
+import { mirrorMarkOf, wipeMirrorMark } from '../../../storage/drbd/signature';
 import { blankFilesystem } from '../../../storage/filesystem';
+import { writeContent } from '../../../storage/io';
 import { type Mount, mountOf, mountsOf, mountTable } from '../../../storage/mounts';
 import type { ContentOf, Signature } from '../../../world/medium';
 import { refuse } from '../../kit/errors';
@@ -23,9 +25,9 @@ export function filesystemOn(disk: RawDevice, type: string): Found | undefined {
 
 /** What would be lost, in the words of mkfs.xfs and mkfs.gfs2. */
 export function occupant(disk: RawDevice): string | undefined {
-  const content = disk.content();
-  if (content?.kind === 'partitions') return `a partition table (${content.scheme})`;
-  return content && 'signature' in content ? `an existing filesystem (${content.signature.type})` : undefined;
+  const [content, signature] = [disk.content(), disk.visibleSignature];
+  if (signature) return `an existing filesystem (${signature.type})`;
+  return content?.kind === 'partitions' ? `a partition table (${content.scheme})` : undefined;
 }
 
 /** An empty label is none. */
@@ -35,7 +37,12 @@ export function labelled({ label: _, ...signature }: Signature, label = ''): Sig
 
 /** These two give what `strerror` says where they fail. */
 export function format(disk: RawDevice, layout: Parameters<typeof blankFilesystem>[0]): Promise<string | undefined> {
-  return disk.write(blankFilesystem(layout, timeOf(disk.process)));
+  return disk.change((place) => {
+    const failure = writeContent(place, blankFilesystem(layout, timeOf(disk.process)));
+    // mkfs clears the end of its space too.
+    if (!failure && layout.size > (mirrorMarkOf(place)?.start ?? 0)) wipeMirrorMark(place);
+    return failure;
+  });
 }
 
 export function alter(disk: RawDevice, change: Parameters<typeof changeFilesystem>[1]): Promise<string | undefined> {

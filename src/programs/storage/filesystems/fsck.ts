@@ -33,7 +33,7 @@ export const fsck = utilLinuxTool(
       let type: string | undefined;
       // What can't be opened is left to the checker to complain of.
       await attempt(process, async () => {
-        type = (await RawDevice.open(process, path, () => '')).signature()?.type;
+        type = (await RawDevice.open(process, path, () => '')).visibleSignature?.type;
       });
       const checker = `fsck.${type ?? given.value('t') ?? 'ext2'}`;
       if (!exists(machine, `/usr/sbin/${checker}`)) continue;

@@ -1,7 +1,7 @@
 /** A group's metadata as text, in /etc/lvm/backup as it is and in /etc/lvm/archive as it was before each change. */
 
 import { entryOf } from '../../../kernel/records';
-import { FileError, peekInode, removeFileIfThere, writeFile } from '../../../machine/files';
+import { FileError, peekInode, readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
 import {
   extentsIn,
   imagesOf,
@@ -130,6 +130,12 @@ export function keepBackups(lvm: Session, before: VolumeGroup | undefined, after
     if (!(error instanceof FileError)) throw error;
     lvm.warnOnce('WARNING: This metadata update is NOT backed up.');
   }
+}
+
+/** vgs renews a backup that has missed a change, such as the end of a move in the background. */
+export function renewStaleBackup(lvm: Session, vg: VolumeGroup): void {
+  const kept = /^\s*seqno = (\d+)/m.exec(readFileIfThere(lvm.machine, backupPath(vg.name)) ?? '')?.[1];
+  if (Number(kept) < vg.seqno) keepBackups(lvm, undefined, vg);
 }
 
 /** The sections in a section, each with readers that refuse what is missing. */

@@ -11,13 +11,16 @@ import { LvmError, type Session } from './session';
 export const writeError = (device: BlockDevice): string =>
   `Error writing device ${devicePath(device)} at 4096 length 512.`;
 
+export const duplicatesError = (vgName: string): LvmError =>
+  new LvmError(`Cannot update volume group ${vgName} with duplicate PV devices.`);
+
 /** Makes sure that a group is on its disks as it was read: somebody else may have changed it while this command waited. */
 export function requireUnchanged(lvm: Session, group: Group): VolumeGroup | undefined {
   const { name, uuid, seqno } = group.vg;
   const found = lvm.scan(true);
   const present = found.groups.find(({ vg }) => vg.uuid === uuid)?.vg;
-  if (hasDuplicates(lvm.scan(), group))
-    throw new LvmError(`Cannot update volume group ${name} with duplicate PV devices.`);
+  // A new group's PVs were checked as they were found. One that is made on DRBD shows on the disk below only later.
+  if (seqno > 0 && hasDuplicates(lvm.scan(), group)) throw duplicatesError(name);
   if (!lvm.isTest && (present?.seqno ?? 0) !== seqno)
     throw new LvmError(`Volume group "${name}" was changed by another command.`, `Failed to write VG ${name}.`);
   return present;

@@ -103,16 +103,21 @@ export class Session implements Host {
 
   /** Asks, unless `--yes` has answered. Anything but a yes is a refusal with these lines. */
   async confirm(question: string, ...refusal: string[]): Promise<void> {
+    if (!(await this.ask(question))) throw new LvmError(...refusal);
+  }
+
+  async ask(question: string): Promise<boolean> {
     const { stdin, stderr } = this.process;
     while (!this.given.has('yes')) {
       await this.flush();
       await stderr.write(`${question} [y/n]: `);
       const answer = (await stdin.readLine())?.trim();
       if (answer === undefined) await stderr.write('[n]\n');
-      if (answer === undefined || /^no?$/i.test(answer)) throw new LvmError(...refusal);
-      if (/^y(es?)?$/i.test(answer)) return;
+      if (answer === undefined || /^no?$/i.test(answer)) return false;
+      if (/^y(es?)?$/i.test(answer)) return true;
       this.warn(`WARNING: Invalid input '${answer}'.`);
     }
+    return true;
   }
 
   /** An option that takes `y` or `n`. */

@@ -1,6 +1,4 @@
 import { baseName } from '../../../machine/files';
-import { layoutOf } from '../../../storage/drbd/metadata';
-import { isDrbd9 } from '../../../storage/drbd/states';
 import { refuse } from '../../kit/errors';
 import { chooseFields, columnComplaint, type Field, listing } from '../../kit/listing';
 import { optionList } from '../../kit/options';
@@ -28,11 +26,12 @@ const MARKS: Readonly<Record<string, readonly [offset: number, bytes: string]>> 
   LVM2: [0x218, 'LVM2 001'],
 };
 
-/** DRBD's metadata lies at the end, beside whatever the device begins with. */
 function drbdMagic(disk: RawDevice): Magic[] {
-  const start = layoutOf(disk.device).metaOffset;
-  const bytes = `\x83\x74\x02${isDrbd9(disk.process.machine) ? '\x6d' : '\x6b'}`;
-  return disk.content(start)?.kind === 'drbd' ? [{ disk, type: 'drbd', start, offset: start + 0x3c, bytes }] : [];
+  const { mirrorMark } = disk;
+  if (!mirrorMark) return [];
+
+  const { start, offset, signature } = mirrorMark;
+  return [{ disk, type: 'drbd', start, offset, bytes: `\x83\x74\x02${signature.version === 'v09' ? '\x6d' : '\x6b'}` }];
 }
 
 function magicsOf(disk: RawDevice): Magic[] {
@@ -63,7 +62,7 @@ const FIELDS: readonly Field<Magic>[] = [
   { name: 'DEVICE', value: ({ disk }) => baseName(disk.path) },
   { name: 'OFFSET', value: ({ offset }) => `0x${offset.toString(16)}` },
   { name: 'TYPE', value: ({ type }) => type },
-  { name: 'UUID', value: ({ disk, start }) => disk.signature(start)?.uuid ?? '' },
+  { name: 'UUID', value: ({ disk, start }) => (start > 0 ? disk.mirrorMark?.signature : disk.signature())?.uuid ?? '' },
   { name: 'LABEL', value: ({ disk, start }) => disk.signature(start)?.label ?? '' },
 ];
 

@@ -2,7 +2,8 @@ import { notSimulated } from '../../../kernel/support';
 import { FileError } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { blockDevices, devicePath } from '../../../storage/devices';
-import { readContent, readSignature } from '../../../storage/io';
+import { visibleSignature } from '../../../storage/drbd/signature';
+import { readContent } from '../../../storage/io';
 import { refuse } from '../../kit/errors';
 import { harmless, optionList } from '../../kit/options';
 import { program, warn } from '../../kit/program';
@@ -16,7 +17,7 @@ async function tagsOf(process: Process, path: string): Promise<Tag[]> {
   try {
     const place = at(process, await openDevice(process, path));
     const { partition } = place.device;
-    const signature = readSignature(place);
+    const signature = visibleSignature(place);
     const table = readContent(place, 'partitions');
     return Object.entries({
       LABEL: signature?.label,

@@ -2,6 +2,7 @@ import { randomUuid } from '../../../kernel/random';
 import { errorText, FileError, type FileErrorCode } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { deviceNamed, isBusy, isMounted } from '../../../storage/devices';
+import { type MirrorMark, mirrorMarkOf, visibleSignature } from '../../../storage/drbd/signature';
 import { type Access, contentAt, type IoFailure, ioFailure, type Place, writeContent } from '../../../storage/io';
 import { probe } from '../../../storage/udev';
 import type { Content, Signature } from '../../../world/medium';
@@ -54,6 +55,15 @@ export class RawDevice {
   signature(offset = 0): Signature | undefined {
     const content = this.content(offset);
     return content && 'signature' in content ? content.signature : undefined;
+  }
+
+  get mirrorMark(): MirrorMark | undefined {
+    return mirrorMarkOf(at(this.process, this.device));
+  }
+
+  /** What the tools that ask libblkid take the device for. */
+  get visibleSignature(): Signature | undefined {
+    return visibleSignature(at(this.process, this.device));
   }
 
   /** Writes, and lets udev look. Gives what `strerror` says where it fails. */

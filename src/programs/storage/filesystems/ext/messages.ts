@@ -23,8 +23,8 @@ export const shownTime = ({ machine }: Process, time: number): string =>
 export function describeOccupant(disk: RawDevice): string {
   const content = disk.content();
   if (content?.kind === 'partitions') return `Found a ${content.scheme} partition table in ${disk.path}\n`;
-  const { type, label } = disk.signature() ?? {};
-  const own = filesystemOn(disk, 'ext');
+  const { type, label } = disk.visibleSignature ?? {};
+  const own = !disk.mirrorMark && filesystemOn(disk, 'ext');
   const created = own ? `\tcreated on ${shownTime(disk.process, superblockOf(own).created)}\n` : '';
   return type ? `${disk.path} contains a ${type} file system${label ? ` labelled '${label}'` : ''}\n${created}` : '';
 }

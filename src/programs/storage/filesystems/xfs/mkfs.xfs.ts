@@ -25,7 +25,7 @@ const dialect: Dialect = { ...getopt, say: (mistake) => `${getopt.say(mistake)}\
 
 /** The numbers that can be set, their limits, and the field of the geometry where they go into it as they are. */
 const SETTINGS: Readonly<Record<string, readonly [least: number, most: number, field?: keyof Geometry]>> = {
-  '-b size': [1024, 65536, 'bsize'],
+  '-b size': [512, 65536, 'bsize'],
   '-d agcount': [1, 2 ** 32],
   '-d agsize': [16 * MIB, 2 ** 40],
   '-d size': [16 * MIB, 2 ** 63],
@@ -61,6 +61,7 @@ async function readSettings(process: Process, { given }: ParsedArgs): Promise<Se
       if (REFUSED.test(typed)) refuse(`mkfs.xfs: ${notSimulated(`option ${typed}`)}`);
       if (UNSIMULATED.test(typed)) {
         await warn(process, notSimulated(`option ${typed}`));
+        settings.set(typed, '');
         continue;
       }
       const [name = '', text = '1'] = typed.split('=');
@@ -86,6 +87,7 @@ function numberOf(settings: Settings, name: string, block = BLOCK): number | und
 
 function plan(process: Process, settings: Settings, available: number): Geometry {
   const bsize = numberOf(settings, '-b size') ?? BLOCK;
+  if (bsize < 1024 && !settings.has('-m crc=0')) wrong('Minimum block size for CRC enabled filesystems is 1024 bytes.');
   const [size = available, agsize, agcount, log] = ['-d size', '-d agsize', '-d agcount', '-l size'].map((name) =>
     numberOf(settings, name, bsize),
   );

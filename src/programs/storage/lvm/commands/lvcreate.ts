@@ -1,5 +1,5 @@
 import { writeBack } from '../../../../storage/cache';
-import { contentAt, readRange, writeContent } from '../../../../storage/io';
+import { readRange, writeContent } from '../../../../storage/io';
 import { deviceOf, extentsPlace, raidPlace } from '../../../../storage/lvm/mapper';
 import { freeExtents, type Group, volumeNamed } from '../../../../storage/lvm/metadata';
 import { markCurrent } from '../../../../storage/lvm/raid';
@@ -87,7 +87,7 @@ async function wipeStart(lvm: Session, group: Group, lv: LogicalVolume): Promise
     await confirmWiping(
       lvm,
       `/dev/${name}`,
-      contentAt(extentsPlace(lvm, group, lv)),
+      (host) => extentsPlace(host, group, lv),
       `Failed to wipe signatures on logical volume ${name}.`,
       NOT_WIPED,
     );

@@ -1,11 +1,9 @@
 import { isBusy } from '../../../../storage/devices';
-import { contentAt } from '../../../../storage/io';
 import { type Group, writeLabel } from '../../../../storage/lvm/metadata';
 import { groupOf, type Scanned, UNLISTED } from '../../../../storage/lvm/scan';
-import { at } from '../../storage-utils/access';
 import { memberAt } from '../allocation';
 import { takes } from '../command';
-import { writeError } from '../commit';
+import { duplicatesError, writeError } from '../commit';
 import { lockGlobal } from '../locks';
 import { newUuid } from '../names';
 import { LvmError, type Session } from '../session';
@@ -50,7 +48,7 @@ export async function initialize(lvm: Session, path: string, found: Scanned, uui
   const dataStart = Math.max(MIB, device.optimalIo ?? 0);
   const head = { uuid, size: sizeFor(lvm, found, dataStart), dataStart };
   requireUnused(lvm, found);
-  if (!label) await confirmWiping(lvm, path, contentAt(at(lvm.process, device)));
+  if (!label) await confirmWiping(lvm, path, ({ world, machine }) => ({ world, machine, device }));
   if (!lvm.change((host) => writeLabel(host, device, head)))
     throw new LvmError(writeError(device), `Failed to write physical volume "${path}".`);
   lvm.say(`Physical volume "${path}" successfully created.`);
@@ -69,6 +67,8 @@ export async function addMembers(lvm: Session, { vg, devices }: Group, paths: re
         `${path}: physical volume not initialized.`,
       );
     requireUnused(lvm, found);
+    if (lvm.scan().duplicates.some(({ label }) => label.signature.uuid === found.label?.signature.uuid))
+      throw duplicatesError(vg.name);
     return found;
   });
   for (const [path, found] of new Map(all.map((each) => [each.path, each]))) {

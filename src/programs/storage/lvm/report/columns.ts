@@ -2,6 +2,7 @@ import { notSimulated } from '../../../../kernel/support';
 import { byText } from '../../../../storage/lvm/scan';
 import { type Column, tableLines } from '../../../kit/table';
 import { lvm as style } from '../../../kit/table-styles';
+import { renewStaleBackup } from '../backup';
 import { SELECT } from '../command';
 import { LvmError, type Session } from '../session';
 import { sizeText } from '../sizes';
@@ -121,7 +122,11 @@ function basicLines({ given }: Session, fields: readonly Field[], cells: readonl
 export async function subjectRows(lvm: Session, subject: Subject): Promise<Row[]> {
   if (subject === 'pv') return physicalRows(lvm);
   const rows: Row[] = [];
-  if (subject === 'vg') await eachGroup(lvm, READ, (group) => rows.push({ group }));
+  if (subject === 'vg')
+    await eachGroup(lvm, READ, (group) => {
+      renewStaleBackup(lvm, group.vg);
+      rows.push({ group });
+    });
   else await eachVolume(lvm, { ...READ, exported: false }, (group, lv) => rows.push({ group, lv }));
   return rows;
 }
