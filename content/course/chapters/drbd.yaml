@@ -204,7 +204,7 @@ explainers:
       node1# rm /var/www/html/orders/1001; sync; pcs property set stonith-action=off; pcs stonith update fence pcmk_delay_base=
     play: |
       wait# 2
-      node1# drbdadm disconnect r0; sleep {{knob}}
+      node1# drbdadm disconnect --force r0; sleep {{knob}}
       host# virsh destroy node1
       wait# 12
     question:

@@ -3,8 +3,9 @@ import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import type { Endpoint } from '../../world/drbd';
 import type { World } from '../../world/world';
-import { negotiate, SPLIT_BRAIN } from './handshake';
+import { negotiate, SPLIT_BRAIN, TOO_SMALL } from './handshake';
 import { compareGenerations } from './metadata';
+import { AUTHENTICATION_RETRY, optionRefusal } from './peer-options';
 import { advanceSync, flushSendBuffer, startResync } from './resync';
 import {
   type Address,
@@ -52,22 +53,31 @@ const FENCED: Readonly<Record<number, string>> = {
   5: 'peer is unreachable, assumed to be dead',
   7: 'peer was stonithed',
 };
+const PEER_IS_PRIMARY = 6;
 
 /**
  * Handles the fence-peer handler's exit status. Status 5 (peer unreachable) counts as success only if the local disk is
- * UpToDate.
+ * UpToDate. A secondary that learns of a primary outdates its own disk.
  */
 export function peerFenced(side: Side, status: number): void {
   const { resource } = side;
   if (side.connection.fencing !== 'running') return;
   const meaning = status === 5 && diskState(resource) !== 'UpToDate' ? undefined : FENCED[status];
+  const told = status === PEER_IS_PRIMARY ? 'peer is active' : meaning;
   drbdLog(
     side,
     'connection',
-    meaning ? `fence-peer helper returned ${status} (${meaning})` : `fence-peer helper broken, returned ${status}`,
+    told ? `fence-peer helper returned ${status} (${told})` : `fence-peer helper broken, returned ${status}`,
   );
   for (const { resource: volume, connection } of volumesOf(side)) {
     connection.fencing = 'failed';
+    if (
+      status === PEER_IS_PRIMARY &&
+      volume.role === 'Secondary' &&
+      volume.disk &&
+      diskState(volume) !== 'Inconsistent'
+    )
+      volume.disk.meta.state = 'Outdated';
     if (!meaning || !volume.disk) continue;
     delete connection.fencing;
     setPeerOutdated(volume, connection, true);
@@ -119,15 +129,28 @@ export function standAlone(side: Side): void {
   if (local) logThreadExit(side, 'receiver');
 }
 
-/** Performs the DRBD handshake and starts a resync if needed. If the handshake fails, both nodes go StandAlone. */
+/** What one end says of a failed handshake. The end with the smaller disk, for one, sees nothing wrong. */
+function objectionOf({ resource: own }: Side, { resource: peer }: Side, reason: string): string | undefined {
+  const objection = optionRefusal(own.options, peer.options);
+  if (objection || optionRefusal(peer.options, own.options)) return objection;
+  return reason === TOO_SMALL && (own.disk?.room ?? 0) < (peer.disk?.room ?? 0) ? undefined : reason;
+}
+
+/** An end that objects to its peer stands alone. The other goes on waiting. */
+function failHandshake(side: Side, objection: string | undefined): void {
+  if (objection) drbdLog(side, 'device', objection, ALERT);
+  if (objection === SPLIT_BRAIN) callHandler(side, 'split-brain');
+
+  const givesUp = objection !== undefined && objection !== AUTHENTICATION_RETRY;
+  for (const volume of volumesOf(side)) (givesUp ? standAlone : closeConnection)(volume);
+}
+
+/** Performs the DRBD handshake and starts a resync if needed. */
 export function handshake(a: Side, b: Side): void {
   const terms = negotiate(a, b);
   if (typeof terms === 'string') {
-    for (const side of [a, b]) {
-      drbdLog(side, 'device', terms, ALERT);
-      if (terms === SPLIT_BRAIN) callHandler(side, 'split-brain');
-      for (const volume of volumesOf(side)) standAlone(volume);
-    }
+    failHandshake(a, objectionOf(a, b, terms));
+    failHandshake(b, objectionOf(b, a, terms));
     return;
   }
   const session = a.world.sequence++;

@@ -1,18 +1,11 @@
 import { entryOf } from '../../kernel/records';
 import { compareGenerations, showGenerations } from './metadata';
+import { optionRefusal } from './peer-options';
 import { ALERT, type Attached, callHandler, drbdLog, isAttached, isOpen, type Side } from './side';
 import { allowsTwoPrimaries } from './states';
 
 export const SPLIT_BRAIN = 'Split-Brain detected but unresolved, dropping connection!';
-
-/** The options that must match on both DRBD peers, with their defaults. */
-const COMMON = {
-  protocol: 'C',
-  'allow-two-primaries': 'no',
-  'after-sb-0pri': 'disconnect',
-  'after-sb-1pri': 'disconnect',
-  'after-sb-2pri': 'disconnect',
-};
+export const TOO_SMALL = "The peer's disk size is too small!";
 
 const isPrimary = ({ resource }: Side) => resource.role === 'Primary';
 const metaOf = ({ resource }: Attached) => resource.disk.meta;
@@ -70,7 +63,7 @@ function compareDisks(a: Attached, b: Attached): Terms | string {
   const size = Math.min(a.resource.disk.room, b.resource.disk.room);
   const wouldShrink = ({ resource: { disk } }: Attached) =>
     disk.meta.state !== 'Inconsistent' && (disk.meta.size ?? disk.room) > size;
-  if (sides.some(wouldShrink)) return "The peer's disk size is too small!";
+  if (sides.some(wouldShrink)) return TOO_SMALL;
   const relation = compareGenerations(metaOf(a), metaOf(b));
   if (relation === 'unrelated') return 'Unrelated data, aborting!';
   // Blocks that online verify marked as out of sync are resynced at the next connect.
@@ -91,12 +84,9 @@ function compareDisks(a: Attached, b: Attached): Terms | string {
  * incompatible.
  */
 export function negotiate(a: Side, b: Side): Terms | string {
-  const differs = (name: string, usual?: string) =>
-    (entryOf(a.resource.options, name) ?? usual) !== (entryOf(b.resource.options, name) ?? usual);
-  if (differs('cram-hmac-alg') || (a.resource.options['cram-hmac-alg'] && differs('shared-secret')))
-    return 'Authentication of peer failed';
-  const odd = Object.entries(COMMON).find(([name, usual]) => differs(name, usual));
-  if (odd) return `incompatible ${odd[0]} settings`;
+  const refusal =
+    optionRefusal(a.resource.options, b.resource.options) ?? optionRefusal(b.resource.options, a.resource.options);
+  if (refusal) return refusal;
   const terms = isAttached(a) && isAttached(b) ? compareDisks(a, b) : {};
   if (typeof terms === 'string') return terms;
   for (const [{ resource }, other] of [

@@ -8,6 +8,7 @@ import {
   connect,
   detach,
   disconnect,
+  disconnectByForce,
   down,
   invalidate,
   newGeneration,
@@ -31,6 +32,7 @@ const REQUESTS = {
   pause: (side: Side) => pauseResync(side, true),
   resume: (side: Side) => pauseResync(side, false),
   'clear-bitmap': (side: Side) => newGeneration(side, true),
+  drop: disconnectByForce,
   detach,
   disconnect,
   down,
@@ -56,7 +58,8 @@ test.each([
   ['a primary, b primary', 'twoPrimaries'],
   ['a primary, b force', 'twoPrimaries'],
   ['a primary, a secondary, b primary', 'done'],
-  ['a primary, a disconnect, b primary', 'done'],
+  ['a primary, a disconnect, b primary', 'noGoodData'],
+  ['a primary, a drop, b primary', 'done'],
   ['a open, b primary', 'refusedByPeer'],
   ['a primary, a open, a secondary', 'open'],
   ['a primary, a open, a down', 'open'],
@@ -88,7 +91,8 @@ test.each([
 ])('%s: %s', (steps, answer) => expect(play(steps).answer).toBe(answer));
 
 test.each([
-  ['dont-care', 'a primary, b disconnect', 'UpToDate', 'DUnknown'],
+  ['dont-care', 'a primary, b disconnect', 'Outdated', 'Outdated'],
+  ['dont-care', 'b disconnect', 'UpToDate', 'DUnknown'],
   ['resource-only', 'a primary, b disconnect', 'Outdated', 'Outdated'],
   ['resource-only', 'b disconnect', 'UpToDate', 'DUnknown'],
   ['resource-only', 'b disconnect, a force', 'UpToDate', 'Outdated'],

@@ -8,6 +8,7 @@ import { addDevices, removeDevices } from '../udev';
 import { closeConnection, handshake, listensAt, standAlone, updateConnectionTimers } from './connection';
 import type { Outcome } from './denials';
 import { JUST_CREATED, layoutOf, markSynchronized, startGeneration } from './metadata';
+import { changeOptions } from './peer-options';
 import { updateProcDrbd } from './proc';
 import { scheduleProgress, startResync, startVerify } from './resync';
 import { demote } from './roles';
@@ -140,6 +141,12 @@ export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): 
   if (isListening) updateConnectionTimers(side.world);
 }
 
+export function setOptions(side: Side, options: DrbdResource['options']): void {
+  changeOptions(side, options);
+  // Peers that have failed to authenticate may succeed now.
+  if (connectionsOf(side.resource).some(({ link, peer }) => link && !peer)) updateConnectionTimers(side.world);
+}
+
 /** Whether this node is a primary whose only UpToDate disk is that of this connection's peer. */
 function dependsOnPeer({ resource, connection }: Side): boolean {
   const rest = connectionsOf(resource).filter(({ peerName }) => peerName !== connection.peerName);
@@ -151,24 +158,27 @@ function dependsOnPeer({ resource, connection }: Side): boolean {
   );
 }
 
-/**
- * Disconnects from a DRBD peer. A secondary that cleanly leaves a primary becomes Outdated if fencing is configured or,
- * in DRBD 9, if the resource is being taken down.
- */
-export function disconnect(side: Side, isLeaving = false): Outcome {
+/** Disconnects from a DRBD peer in order. A secondary that parts from a primary becomes Outdated; in DRBD 8.4, only with fencing. */
+export function disconnect(side: Side): Outcome {
   const other = partnerOf(side);
   const both = other ? [side, other] : [];
   if (both.some(dependsOnPeer)) return 'noGoodData';
-  const [primary, secondary] = ['Primary', 'Secondary'].map((role) =>
-    both.filter(isAttached).find((each) => each.resource.role === role),
-  );
-  if (primary && secondary && (usesFencing(side.resource) || (isLeaving && isDrbd9(side.machine)))) {
+  const primary = both.find(({ resource }) => resource.role === 'Primary');
+  const secondary = both.filter(isAttached).find(({ resource }) => resource.role === 'Secondary');
+  if (primary && secondary && (usesFencing(side.resource) || isDrbd9(side.machine))) {
     setPeerOutdated(primary.resource, primary.connection, true);
     const { meta } = secondary.resource.disk;
     if (meta.state === 'UpToDate') meta.state = 'Outdated';
   }
   standAlone(side);
   if (other) closeConnection(other);
+}
+
+/** Closes a connection without asking the peer, which takes it for lost (`disconnect --force`). */
+export function disconnectByForce(side: Side): Outcome {
+  const other = partnerOf(side);
+  standAlone(side);
+  if (other) closeConnection(other, true);
 }
 
 export function down(side: Side): Outcome {
@@ -178,7 +188,7 @@ export function down(side: Side): Outcome {
   demote(side);
   publish(side);
   for (const face of volumes.flatMap(sidesPerPeer)) {
-    const denial = disconnect(face, true);
+    const denial = disconnect(face);
     if (denial) return denial;
   }
   for (const volume of volumes) dropDisk(volume);

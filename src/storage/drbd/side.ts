@@ -21,6 +21,7 @@ import {
   isFirst,
   keyOf,
   statesOf,
+  suspension,
 } from './states';
 
 /** One host's end of a DRBD volume's connection to one peer. It can be modified only inside a transaction. */
@@ -229,8 +230,9 @@ function publishOwn(side: Side): void {
     disks.push(other?.disk);
   }
   if (resource.others) resource.wasQuorate = hasQuorum(resource);
-  // A disconnected DRBD 8 primary starts a new data generation at once, without waiting for a write.
-  if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine)) diverge(side, disk.meta);
+  // A DRBD 8 primary that has the only disk starts a new data generation as soon as it could write.
+  const writesAlone = role === 'Primary' && (!peer || peer.disk === 'Diskless') && suspension(resource) === 'no';
+  if (disk?.meta.state === 'UpToDate' && writesAlone && !isDrbd9(machine)) diverge(side, disk.meta);
   const good = disks.find((each) => each?.meta.state === 'UpToDate');
   if (role === 'Secondary') delete resource.exposed;
   else if (good) resource.exposed = good.meta.current;

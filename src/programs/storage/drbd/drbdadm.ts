@@ -4,6 +4,7 @@ import { normalizePath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { peerFenced } from '../../../storage/drbd/connection';
 import { showGenerations } from '../../../storage/drbd/metadata';
+import { setOptions } from '../../../storage/drbd/requests';
 import { drbdLog, type Side, sideAt, sidesPerPeer } from '../../../storage/drbd/side';
 import { isDrbd9 } from '../../../storage/drbd/states';
 import type { World } from '../../../world/world';
@@ -115,7 +116,8 @@ const printing =
 
 const setting = (section: string) =>
   changing((side, plan, _, verb) =>
-    ask(side, verb, ({ resource: { options } }) => {
+    ask(side, verb, ({ resource }) => {
+      const options = { ...resource.options };
       checkChoices(plan);
       noticeOptions(side, plan);
       for (const name of optionsOf(section).keys()) {
@@ -123,6 +125,7 @@ const setting = (section: string) =>
         if (value === undefined) delete options[name];
         else setEntry(options, name, value);
       }
+      setOptions(side, options);
     }),
   );
 
@@ -150,7 +153,7 @@ const COMMANDS = new Map<string, Command>([
     'adjust-with-progress': adjusting,
     attach: changing(attach),
     connect: changing((side, plan, given) => connect(side, plan, given.has('discard-my-data'))),
-    disconnect: changing(disconnect),
+    disconnect: changing((side, plan, given) => disconnect(side, plan, given.has('force'))),
     'disk-options': setting('disk'),
     'peer-device-options': setting('disk'),
     'net-options': setting('net'),

@@ -38,6 +38,8 @@ const toEachCopy =
       request,
     );
 
+const disconnecting = (isForced: boolean): Request => (isForced ? kernel.disconnectByForce : kernel.disconnect);
+
 /** Commands that are about a resource as a whole, and not about each of its volumes. */
 export const isResourceWide = (verb: string): boolean =>
   /^(primary|secondary|down|status|role|cstate|dump|sh-resource)$/.test(verb);
@@ -48,7 +50,7 @@ export const REQUESTS = {
   secondary: demote,
   down: kernel.down,
   detach: kernel.detach,
-  disconnect: toEachPeer((side) => kernel.disconnect(side)),
+  disconnect: (side, has) => toEachPeer(disconnecting(has('force')))(side),
   outdate: kernel.outdate,
   invalidate: kernel.invalidate,
   'invalidate-remote': toEachCopy((side) => kernel.invalidate(partnerOf(side))),
@@ -231,11 +233,11 @@ const peerOf = ({ connection }: Side, { peers }: Plan) =>
 export const namedSides = (side: Side, { onlyPeer }: Plan): Side[] =>
   sidesPerPeer(side).filter(({ connection }) => connection.peerName === (onlyPeer ?? connection.peerName));
 
-export function disconnect(side: Side, plan: Plan): Result {
+export function disconnect(side: Side, plan: Plan, isForced: boolean): Result {
   const peer = peerOf(side, plan);
   if (peer && !side.connection.link && !isDrbd9(side.machine)) return unknownConnection(peer);
 
-  return ask(side, 'disconnect', () => firstOutcome(namedSides(side, plan), (face) => kernel.disconnect(face)));
+  return ask(side, 'disconnect', () => firstOutcome(namedSides(side, plan), disconnecting(isForced)));
 }
 
 /** DRBD 8.4 knows a connection by its two addresses, and forgets them when it goes StandAlone. */
@@ -312,7 +314,7 @@ export function adjust(world: World, machine: Machine, plan: Plan, isNew = false
   const side =
     known ?? kernel.create(world, machine, { ...subject, ...(volume && { volume }), peerName: peers[0]?.name ?? '' });
   const { resource } = side;
-  resource.options = { ...plan.options };
+  kernel.setOptions(side, plan.options);
   noticeOptions(side, plan);
   enrol(side, plan);
   const moved = sidesPerPeer(side).filter((face) => {
