@@ -6,8 +6,15 @@ const sheets = TABLES.flatMap(readSheets);
 
 test.for(sheets)('$id ends as on the real nodes', { timeout: 600_000 }, async (sheet) => {
   for (const { row, runs, cells } of await compareRows(sheet)) {
-    expect.soft(runs, `Record it: npm run record:table -- ${sheet.id}:${row.name}`).not.toHaveLength(0);
-    if (runs.length > 0) expect.soft(cells, `${row.name} compares nothing`).not.toHaveLength(0);
+    if (sheet.id.startsWith('documented/')) {
+      const expected = Object.keys(row.expected ?? {});
+      expect.soft(row.source, `${row.name} names no source`).toBeDefined();
+      expect.soft(cells.map(({ id }) => id).sort(), `${row.name} expects what no look reads`).toEqual(expected.sort());
+    } else {
+      expect.soft(row.expected, `${row.name} must be recorded`).toBeUndefined();
+      expect.soft(runs, `Record it: npm run record:table -- ${sheet.id}:${row.name}`).not.toHaveLength(0);
+    }
+    if (runs.length > 0 || row.source) expect.soft(cells, `${row.name} compares nothing`).not.toHaveLength(0);
 
     const differing = cells.filter(({ verdict }) => verdict !== 'equal');
     const unexpected = differing.filter(({ id }) => !row.differs[id]);

@@ -11,7 +11,7 @@ function recordMissing(sheet: Sheet, rows: readonly Row[]): Promise<void> {
   const recorded = readRuns(sheet).map(({ row }) => row);
   return recordRows(
     sheet,
-    rows.filter(({ name }) => !recorded.includes(name)),
+    rows.filter(({ name, source }) => !source && !recorded.includes(name)),
   );
 }
 
@@ -19,7 +19,7 @@ async function compare(sheet: Sheet, rows: readonly Row[]): Promise<void> {
   const comparisons = await compareRows(sheet, rows);
 
   for (const { row, runs, simulated, cells } of comparisons) {
-    if (runs.length === 0) console.log(`${row.name}: not recorded`);
+    if (runs.length === 0 && !row.source) console.log(`${row.name}: not recorded`);
 
     for (const cell of cells.filter(({ verdict }) => verdict !== 'equal')) {
       const reason = row.differs[cell.id];
@@ -30,7 +30,9 @@ async function compare(sheet: Sheet, rows: readonly Row[]): Promise<void> {
 
   const cells = comparisons.flatMap((each) => each.cells);
   const equalCells = cells.filter(({ verdict }) => verdict === 'equal');
-  const equalRows = comparisons.filter((each) => each.runs[0] && each.cells.every((cell) => equalCells.includes(cell)));
+  const equalRows = comparisons.filter(
+    (each) => each.cells[0] && each.cells.every((cell) => equalCells.includes(cell)),
+  );
   console.log(
     `${sheet.id}: ${equalRows.length} of ${rows.length} rows and ${equalCells.length} of ${cells.length} readings are equal`,
   );

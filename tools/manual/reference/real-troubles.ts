@@ -79,6 +79,14 @@ function differences(sheets: readonly Sheet[]): string {
   );
 }
 
+const documented = ({ id, about, rows }: Sheet): string[] => [
+  `${code(id)}: ${about}`,
+  table(
+    ['row', 'source'],
+    rows.map(({ name, source = '' }) => [code(name), source]),
+  ),
+];
+
 export function realTroublesPage(): string {
   const edits = readSheets('edits');
   const symptoms = readSheets('symptoms');
@@ -94,5 +102,8 @@ export function realTroublesPage(): string {
     '## Differences',
     differencesByKind([...edits, ...symptoms]),
     differences([...edits, ...symptoms]),
+    '## Not recorded',
+    'These rows follow other sources, and count in none of the figures above.',
+    ...readSheets('documented').flatMap(documented),
   ]);
 }

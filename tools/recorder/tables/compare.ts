@@ -39,16 +39,20 @@ function verdictOf(
 
 function cellsOf(sheet: Sheet, row: Row, runs: readonly Run[], { sights, limits }: SimulatedRun): Cell[] {
   return looksOf(sheet, row).flatMap(({ name, node, read = { output: undefined } }, index) =>
-    Object.entries(read).map(([label, reading]): Cell => {
-      const real = [...new Set(runs.map((run) => readValue(reading, run.sights[index] as Sight)))];
+    Object.entries(read).flatMap(([label, reading]): Cell | [] => {
+      const id = `${name}/${node}/${label}`;
+      const recorded = runs.map((run) => readValue(reading, run.sights[index] as Sight));
+      const real = [...new Set(recorded.concat(row.expected?.[id] ?? []))];
+      if (real.length === 0) return [];
+
       const simulated = readValue(reading, sights[index] as Sight);
       const verdict = verdictOf(reading, real, simulated, limits.length > 0);
-      return { id: `${name}/${node}/${label}`, real, simulated, verdict };
+      return { id, real, simulated, verdict };
     }),
   );
 }
 
-/** A row without a recording has no cells. */
+/** A row without a recording has only the cells that it expects. */
 export async function compareRows(sheet: Sheet, rows: readonly Row[] = sheet.rows): Promise<RowComparison[]> {
   const recorded = readRuns(sheet);
   const world = await preparedWorld(sheet);
@@ -57,7 +61,7 @@ export async function compareRows(sheet: Sheet, rows: readonly Row[] = sheet.row
   for (const row of rows) {
     const runs = recorded.filter((run) => run.row === row.name);
     const simulated = await simulateRow(sheet, row, world);
-    comparisons.push({ row, runs, simulated, cells: runs.length > 0 ? cellsOf(sheet, row, runs, simulated) : [] });
+    comparisons.push({ row, runs, simulated, cells: cellsOf(sheet, row, runs, simulated) });
   }
   return comparisons;
 }

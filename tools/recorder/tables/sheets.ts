@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 
 export const TABLES_FOLDER = 'test/recordings/tables';
-export const TABLES = ['edits', 'symptoms'] as const;
+export const TABLES = ['edits', 'symptoms', 'documented'] as const;
 
 const readingSchema = z.union([
   z.strictObject({ status: z.literal(true) }),
@@ -28,6 +28,9 @@ const rowSchema = z.strictObject({
   undo: z.string().default(''),
   fresh: z.boolean().default(false),
   differs: z.record(z.string(), z.string()).default({}),
+  // In place of a recording, for the table `documented`.
+  source: z.string().optional(),
+  expected: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).optional(),
 });
 
 // Other keys are allowed here, since a sheet may need a place for YAML's anchors.
@@ -36,7 +39,7 @@ const sheetSchema = z.object({
   nodes: z.array(z.string()),
   kernels: z.boolean().default(false),
   image: z.enum(['labs', 'guests']).default('labs'),
-  world: z.literal('bare').optional(),
+  world: z.enum(['bare', 'after-mirror']).optional(),
   files: z.record(z.string(), z.string()).default({}),
   setup: z.string().default(''),
   before: z.string().default(''),
