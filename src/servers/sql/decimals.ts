@@ -48,6 +48,14 @@ function fractional(left: number, operator: string, right: number): number {
   return rounded(operator === '+' ? left + right : left - right);
 }
 
+/** Where values cancel out, the error is that of the largest, and may be all that is left. */
+export function summed(total: Value, largest: number): Value | Fraction {
+  if (typeof total !== 'number') return total;
+
+  const error = largest / 10 ** DIGITS;
+  return { fraction: Math.abs(total) < error ? 0 : tidied(total) };
+}
+
 /** `operator` is `+`, `-`, `*` or `%`. */
 export function calculated(one: Value, operator: string, other: Value): Value | Fraction {
   if (one === null || other === null) return null;

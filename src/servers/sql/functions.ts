@@ -5,7 +5,7 @@ import { md5 } from '../../machine/md5';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { checkedOperand, refuseArithmetic } from './arithmetic';
-import { calculated, tidied } from './decimals';
+import { calculated, summed, tidied } from './decimals';
 import { fault } from './errors';
 import type { Scope } from './scope';
 import { charge, MOST_BYTES, type SqlFunction } from './sqlite';
@@ -196,6 +196,7 @@ export function functionsOf({ store: { world, machine }, dialect, functions }: S
     'as operand': (value = null) => checkedOperand(value, dialect),
     'as calculated': (one = null, operator, other = null) => calculated(one, String(operator), other),
     'as tidied': (value = null) => (typeof value === 'number' ? { fraction: tidied(value) } : value),
+    'as summed': (total = null, largest) => summed(total, Number(largest)),
     'as shifted': onTexts(shifted),
     ...Object.fromEntries(parts),
     ...own,

@@ -154,7 +154,11 @@ export class Translator {
       const as = inner.findLastIndex((token) => token.key === 'AS');
       return this.#cast(this.all(inner.slice(0, as)), new Cursor(this.sql, inner.slice(as + 1)));
     }
-    if (/^(SUM|AVG)$/.test(key) && isOneValue(inner)) return `${text}(${checked(this.all(inner))} /*${end - 1}*/)`;
+    if (/^(SUM|AVG)$/.test(key) && isOneValue(inner)) {
+      const value = checked(this.all(inner));
+      const total = `${text}(${value} /*${end - 1}*/)`;
+      return cursor.sees('OVER') || cursor.sees('FILTER') ? total : `\`as summed\`(${total}, max(abs(${value})))`;
+    }
     if (key === 'GENERATE_SERIES' && this.scope.dialect === 'postgres') {
       if (!isSource) fault('unsupported', 'generate_series in this position');
       return this.#series(inner, cursor);

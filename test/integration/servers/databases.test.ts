@@ -190,6 +190,7 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
       ["CASE WHEN 1000.1 - 1000 = 0.1 AND 0.1 + 0.2 - 0.3 = 0 THEN 'same' END", 'same'],
       ['count(*) FROM p WHERE x * 3 = 0.3', '1'],
       ['count(*) FROM p HAVING sum(x) = 0.3', '2'],
+      ['count(*) FROM (SELECT x FROM p UNION ALL SELECT -0.3) t HAVING sum(x) = 0', '3'],
       ['5.5 % 2', '1.5'],
       ['2 - -3 * 4 - 7 % 4 + 1', '12'],
     ])
