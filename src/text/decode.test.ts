@@ -52,6 +52,8 @@ test.each([
   ['\xc1ngel', 'Ángel'],
   ['it\x92s', 'it’s'],
   ['CONCEI\xc7\xc3O', 'CONCEIÇÃO'],
+  ['20\xb0C', '20°C'],
+  ['wait 5 \xb5s', 'wait 5 µs'],
   ['M\xfcller', 'Müller'],
 ])('Windows-1252 is never taken for CP949: %j', (raw, text) => {
   const bytes = Buffer.from(raw, 'latin1');

@@ -34,7 +34,9 @@ function strictly(encoding: string, bytes: Uint8Array): string | null {
 /** The web's name for CP949 is "euc-kr". Node's own decoder of that name lacks most of its syllables. */
 function korean(bytes: Uint8Array): string | null {
   const text = strictly('euc-kr', bytes);
-  return text !== null && KOREAN.test(text) ? text : null;
+  // A Western sign and the letter after it, as in "20°C", can pass for a rare syllable. A common one has two high bytes.
+  const hasCommonSyllable = bytes.some((byte, at) => byte >= 0x80 && (bytes[at + 1] ?? 0) >= 0x80);
+  return text !== null && hasCommonSyllable && KOREAN.test(text) ? text : null;
 }
 
 /** UTF-16 that begins with two letters of ASCII has a zero in every second byte. */
