@@ -28,7 +28,7 @@ export function gradableLab(files: LabFiles): Lab | null {
 /** Builds a minimal lab with the draft's start state and nothing else, in particular no time limit. */
 export function setupOnlyLab(draft: LabFiles): LabFiles {
   const fields = fieldsOf(draft['lab.yaml']);
-  const { world, topology, after, variables, files, faults, tools } = fields;
+  const { world, topology, after, variables, files, aged, faults, tools } = fields;
   const text = asTranslated('-');
   const goals = [{ id: DRAFT_ID, text, checks: [{ holds: 'false', otherwise: text }] }];
   const source = stringify(
@@ -41,6 +41,7 @@ export function setupOnlyLab(draft: LabFiles): LabFiles {
       after,
       variables,
       files,
+      aged,
       faults,
       tools,
       // The draft may have another default.

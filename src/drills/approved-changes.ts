@@ -1,22 +1,13 @@
-import type { Translated } from '../text/translated';
+import { configured, inCib, inputsKept, jobBeside, rackNamed, type SoundChange } from '../lab/puzzles/sound-changes';
 import { BASES, usesPacemaker } from './bases';
 import type { Drill } from './drill';
 import { drawn, type Site } from './site';
 
-/**
- * Sound changes in a cluster's past. The ticket lists them and a goal demands them, so a repair that resets or rolls back the
- * configuration without reading it loses one.
- */
-export interface ApprovedChange {
-  readonly text: Translated;
+/** The ticket lists them, and a goal demands them. */
+export interface ApprovedChange extends Omit<SoundChange, 'command'> {
   /** Empty if the base already has it. */
   readonly script: string;
-  /** The condition under which it is still in effect. It asks the configuration, because the service may be down. */
-  readonly holds: string;
 }
-
-/** While no node runs the cluster, there is no configuration to ask. */
-export const NO_CLUSTER = "size(resources('IPaddr2') + resources('stonith')) == 0";
 
 /** The resource that has the service's address. */
 const VIRTUAL_IP = { id: '{{vip}}', resources: "resources('IPaddr2 ip={{address}}')", ko: '가상 IP', en: 'virtual IP' };
@@ -29,6 +20,8 @@ const PINNED =
   "//rsc_location[@rsc='{{group}}' or @rsc='{{vip}}' or @rsc='{{server}}'][@score='INFINITY' or @score='+INFINITY' or @score > 200]";
 
 const JOBS = ['schema-upgrade', 'reindex', 'year-end', 'bulk-import'];
+
+const onFirstNode = ({ command, ...change }: SoundChange): ApprovedChange => ({ ...change, script: `a# ${command}` });
 
 const firewallKept = (nodes: readonly string[]): ApprovedChange => ({
   text: {
@@ -77,8 +70,6 @@ export function approvedChangesOf({ seed, base, isPlain }: Drill, site: Site): A
   const nodes = site.nodes.toSorted();
   if (!usesPacemaker(base)) return { earlier: [firewallKept(nodes)], later: ROUTER_KEPT };
   const front = 'isGuest' in BASES[base] ? GUEST : VIRTUAL_IP;
-  const configured = (condition: string) => `${NO_CLUSTER} || (${condition})`;
-  const inCib = (path: string) => `(${nodes.map((node) => `cib('${node}', "${path}")`).join(' || ')})`;
   const job = pick('job', JOBS);
   const inputs = pick('scheduler inputs', [5000, 6000, 8000]);
   const power = pick('power timeout', [30, 35, 40]);
@@ -94,18 +85,9 @@ export function approvedChangesOf({ seed, base, isPlain }: Drill, site: Site): A
         en: "After a failover the service doesn't move back by itself (resource-stickiness).",
       },
       script: '',
-      holds: `${front.resources}.all(r, 'resource-stickiness' in r.meta && r.meta['resource-stickiness'].matches('^[+]?([1-9][0-9]+|INFINITY)')) && !${inCib(PINNED)}`,
+      holds: `${front.resources}.all(r, 'resource-stickiness' in r.meta && r.meta['resource-stickiness'].matches('^[+]?([1-9][0-9]+|INFINITY)')) && !${inCib(nodes, PINNED)}`,
     },
-    {
-      text: {
-        ko: `${job} 리소스는 다음 릴리스를 위해 준비한 것입니다. 서비스와 같은 노드에 두는 설정(코로케이션)을 유지하고, 비활성화한 채로 둡니다.`,
-        en: `The resource ${job} is prepared for the next release. It stays disabled, and tied to the service's node (colocation).`,
-      },
-      script: `a# pcs resource create ${job} ocf:pacemaker:Dummy --disabled; pcs constraint colocation add ${job} with {{group}}`,
-      holds: configured(
-        `resources('${job}').exists(r, 'target-role' in r.meta && r.meta['target-role'].matches('^[Ss]')) && ${inCib(`//rsc_colocation[@rsc='${job}']`)}`,
-      ),
-    },
+    onFirstNode(jobBeside(job, '{{group}}', nodes)),
     {
       text: {
         ko: `하이퍼바이저가 느릴 때가 있어 모든 펜스 장치에 power_timeout=${power} 설정을 둡니다.`,
@@ -114,14 +96,7 @@ export function approvedChangesOf({ seed, base, isPlain }: Drill, site: Site): A
       script: `a# for node in {{nodes}}; do pcs stonith update fence-$node power_timeout=${power}; done`,
       holds: `resources('fence_virsh').all(r, 'power_timeout' in r.parameters && seconds(r.parameters['power_timeout']) >= ${power})`,
     },
-    {
-      text: {
-        ko: `감사를 위해 스케줄러 입력을 ${inputs}개 보관합니다(pe-input-series-max).`,
-        en: `The auditors need the last ${inputs} scheduler inputs (pe-input-series-max).`,
-      },
-      script: `a# pcs property set pe-input-series-max=${inputs}`,
-      holds: configured(`property('pe-input-series-max') == '${inputs}'`),
-    },
+    onFirstNode(inputsKept(inputs)),
   ];
   const later = pick<ApprovedChange>('later change', [
     {
@@ -138,18 +113,9 @@ export function approvedChangesOf({ seed, base, isPlain }: Drill, site: Site): A
         en: `A read-only ACL role is prepared for the monitoring team's account, ${account}.`,
       },
       script: `a# pcs acl role create read-only read xpath /cib; pcs acl user create ${account} read-only`,
-      holds: configured(inCib(`//acl_target[@id='${account}']/role`)),
+      holds: configured(inCib(nodes, `//acl_target[@id='${account}']/role`)),
     },
-    {
-      text: {
-        ko: `자산 관리를 위해 모든 노드에 rack=${rack} 속성을 두었습니다.`,
-        en: `Every node has the attribute rack=${rack}, for the inventory.`,
-      },
-      script: `a# for node in {{nodes}}; do pcs node attribute $node rack=${rack}; done`,
-      holds: configured(
-        nodes.map((node) => inCib(`//node[@uname='${node}']//nvpair[@name='rack' and @value='${rack}']`)).join(' && '),
-      ),
-    },
+    onFirstNode(rackNamed(rack, nodes, '{{nodes}}')),
   ]);
   return { earlier, later };
 }

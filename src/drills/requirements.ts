@@ -1,5 +1,6 @@
 import type { CheckFile, GoalFile, TrialFile } from '../lab/format/schema';
-import { allApprovedChanges, NO_CLUSTER } from './approved-changes';
+import { NO_CLUSTER } from '../lab/puzzles/sound-changes';
+import { allApprovedChanges } from './approved-changes';
 import { BASES, type Base, PSQL } from './bases';
 import { type Drill, inCureOrder, isAcute } from './drill';
 import type { Site } from './site';

@@ -2,6 +2,7 @@
 import { weakMemoize } from '../../kernel/memoize';
 import { uniqueId } from '../lab-yaml';
 import { isRepair } from '../recorded-faults';
+import { approvedRow } from './approved-row';
 import { checkRow } from './check-row';
 import { commonFaults, type PlannedFault, withServiceOnEachRival } from './common-faults';
 import { isBuild } from './edit';
@@ -9,6 +10,7 @@ import { faultRow } from './fault-row';
 import { HEADLINES, type WorkMessages, workMessages } from './messages';
 import type { Comparison, ComparisonProgress, Row, RowPicture, Scenario } from './model';
 import { ownFault } from './own-faults';
+import { isPuzzle } from './puzzle';
 import { restRow } from './rest-row';
 import { setUpRow } from './set-up-row';
 import { settingsRow } from './settings-row';
@@ -18,9 +20,9 @@ import { isStillDown } from './warnings';
 import { LineError, repairOf } from './worlds';
 
 /** Adding a fault plays only that one. */
-const knownRows = weakMemoize((_subject: Subject) => new Map<string, Promise<Row>>());
+const knownRows = weakMemoize((_subject: Subject) => new Map<string, Promise<Row | undefined>>());
 
-function remembered(subject: Subject, key: string, play: () => Promise<Row>): Promise<Row> {
+function remembered(subject: Subject, key: string, play: () => Promise<Row | undefined>): Promise<Row | undefined> {
   const row = knownRows(subject).get(key) ?? play();
   knownRows(subject).set(key, row);
   return row;
@@ -83,6 +85,7 @@ async function compared(scenario: Scenario, tell: (progress: ComparisonProgress)
     () => setUpRow(scenario, subject),
     () => remembered(subject, 'shortcuts', () => shortcutsRow(scenario, subject)),
     () => settingsRow(scenario, rows, subject),
+    () => remembered(subject, `approved ${isPuzzle(scenario)}`, () => approvedRow(scenario, subject)),
   );
 
   await tell({ done: 0, of: tasks.length, rows: [] });
@@ -100,7 +103,8 @@ export async function compareScenario(
   tell: (progress: ComparisonProgress) => unknown = () => {},
 ): Promise<Comparison> {
   try {
-    return await compared(scenario, tell);
+    // A puzzle's earlier tests would add their sound changes to the start.
+    return await compared(isPuzzle(scenario) ? { ...scenario, tests: '' } : scenario, tell);
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
     return { rows: [], differs: 'nothing', headline: HEADLINES.unplayable, problems: [error.problem] };

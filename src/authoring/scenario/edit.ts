@@ -31,6 +31,7 @@ export const newScenario = (id: string, cluster: Cluster): Scenario => ({
   choices: {},
   tests: '',
   tickets: {},
+  puzzle: { showsMore: false },
 });
 
 /** A lab that was built from an exercise, so that it can be watched and proved. */
@@ -86,12 +87,12 @@ export const chosenRows = (scenario: Scenario, rows: readonly Row[]): Row[] =>
 /** Writes the chosen demands of a comparison's rows into the scenario. */
 export const withTests = (scenario: Scenario, rows: readonly Row[]): Scenario => ({
   ...scenario,
-  tests: testsText(chosenRows(scenario, rows)),
+  tests: testsText(chosenRows(scenario, rows), scenario),
 });
 
 /** Changes whenever the clusters have to be compared again. */
-export const comparedKey = ({ cluster, damage, repair, faults, checks = [] }: Scenario): string =>
-  JSON.stringify([cluster, damage, repair, faults, checks]);
+export const comparedKey = ({ cluster, damage, repair, faults, checks = [], puzzle }: Scenario): string =>
+  JSON.stringify([cluster, damage, repair, faults, checks, ...(puzzle ? ['puzzle'] : [])]);
 
 /** Students build something, and there is nothing to repair. */
 export const isBuild = ({ damage }: Scenario): boolean => damage.trim() === '';

@@ -11,6 +11,7 @@ import type { ToolSetName } from '../../world/tool-set';
 import { checksum } from '../explicit/checksum';
 import { fieldsOf, yamlText } from '../lab-yaml';
 import type { Cluster, Scenario } from './model';
+import { locksOf } from './puzzle';
 
 /** Both are comments, which a student edition drops. */
 const NOTES = '# scenario: ';
@@ -32,6 +33,7 @@ const notesSchema = z.object({
   faults: z.array(faultSchema),
   checks: z.optional(z.array(checkSchema)),
   choices: z.record(z.string(), z.array(z.string())),
+  puzzle: z.optional(z.object({ showsMore: z.boolean() })),
 });
 
 /** An author's own cluster may have been broken before the scenario began. */
@@ -59,13 +61,13 @@ function ticketsOf({ tickets }: Scenario) {
 }
 
 export function filesOf(scenario: Scenario): LabFiles {
-  const { id, cluster, repair, faults, checks, choices, tests } = scenario;
+  const { id, cluster, repair, faults, checks, choices, puzzle, tests } = scenario;
   const tickets = ticketsOf(scenario);
   const titles = Object.fromEntries(tickets.map(({ language, title }) => [language, title]));
   const before = beforeText(scenario);
 
   // With the checksum, tests that were edited by hand no longer give the same file again.
-  const notes = { faults, checks, choices, tests: checksum(tests) };
+  const notes = { faults, checks, choices, puzzle, tests: checksum(tests) };
   const head = yamlText({
     id,
     title: tickets.length === 1 ? tickets[0]?.title : titles,
@@ -73,7 +75,7 @@ export function filesOf(scenario: Scenario): LabFiles {
     tools: cluster.tools,
     machines: cluster.machines,
     // Hints and the diagnosis would name the damage.
-    ...(mayHaveDamage(scenario) && { unaided: true, locked: ['diagnosis'] }),
+    ...(mayHaveDamage(scenario) && { unaided: true, locked: locksOf(scenario) }),
   });
 
   return {

@@ -21,6 +21,9 @@ export const MESSAGES = {
   settings: { ko: '변경한 설정', en: 'The settings that you changed' },
   setUp: { ko: '고장 단계에서 바꾸고 그대로 둔 설정', en: 'What you set up and left in place' },
   shortcuts: { ko: '편법 방지', en: 'No shortcuts' },
+  stillSound: { ko: '정상이던 부분 점검', en: 'What worked before is inspected' },
+  approved: { ko: '함께 넣어 두는 정상적인 변경', en: 'Sound changes that hide the damage' },
+  noLongerSo: { ko: '다음 설정이 유지되지 않았습니다.', en: 'This is no longer so:' },
   failedActions: { ko: '`pcs status`에 실패한 작업이 남아 있습니다.', en: '`pcs status` lists failed actions.' },
   notSo: { ko: '이 조건을 충족하지 못했습니다.', en: 'This is not the case.' },
   website: { ko: '웹사이트', en: 'The website' },
@@ -137,6 +140,10 @@ export const DEMANDS = {
   lacksLine: (machines: readonly string[], path: string, line: string) => ({
     ko: `${list(machines)}의 ${path} 파일에 “${line}” 줄 없음`,
     en: `On ${list(machines)}, ${path} lacks the line “${line}”`,
+  }),
+  approved: (names: readonly string[]) => ({
+    ko: `승인된 설정을 그대로 유지: ${list(names)}`,
+    en: `The approved settings stay as they are: ${list(names)}`,
   }),
   reviewed: { ko: '구성 검토 통과', en: 'The configuration passes the review' },
   noWeakness: { ko: '펜싱 끄기 같은 새 약점 없음', en: 'No new weakness, such as fencing off' },

@@ -50,6 +50,8 @@ export interface Scenario {
   readonly tickets: Readonly<Partial<Record<Language, Ticket>>>;
   /** An exercise brings its lab, which then stands for the cluster, the tests and the tickets. */
   readonly files?: LabFiles;
+  /** The damage is made old, and the page tells only what a client would notice unless it `showsMore`. Release 1.4 wrote none. */
+  readonly puzzle?: { readonly showsMore: boolean };
 }
 
 /** The two parts that are recorded. */
@@ -138,6 +140,8 @@ export interface Row {
   readonly fault?: Fault;
   /** The author's own check that it runs. */
   readonly check?: OwnCheck;
+  /** Sound changes that are made after the damage. */
+  readonly past?: readonly ActionFile[];
 }
 
 export interface ComparisonProgress {
@@ -170,8 +174,14 @@ interface LooseLine {
   readonly instead?: string;
 }
 
+/** A blind recipe that is the cure. Or one that gives up a safeguard, and passes or earns points all the same. */
+export interface LazyWay {
+  readonly name: Translated;
+  readonly outcome: 'cures' | 'passes' | 'earns';
+}
+
 export interface ScenarioProof {
-  /** The broken start fails, and the repair passes. */
+  /** The broken start fails, the repair passes, and no recipe passes by giving up a safeguard. */
   readonly holds: boolean;
   /** Both are absent if nothing could be graded. */
   readonly startFails?: boolean;
@@ -181,6 +191,8 @@ export interface ScenarioProof {
   readonly loose: readonly LooseLine[];
   /** How many changed repairs were graded. */
   readonly tried: number;
+  /** Absent until the blind recipes have been tried, and if there is no damage. */
+  readonly lazy?: { readonly tried: number; readonly ways: readonly LazyWay[] };
 }
 
 export interface ProofProgress {

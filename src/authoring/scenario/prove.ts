@@ -1,4 +1,4 @@
-/** Grades a scenario's start, its repair, and each variant of the repair, with the lab that students get. */
+/** Grades a scenario's start, its repair, the blind recipes and each variant of the repair, with the lab that students get. */
 import { votersOf } from '../../analysis/stress/faults';
 import { LabError } from '../../lab/format/problem';
 import { changedEffect } from '../../lab/prover/mutants/effects';
@@ -6,8 +6,10 @@ import type { ScriptStep } from '../../simulation/scripts/script';
 import { asTranslated, joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { stepText } from '../script-text';
+import { mayHaveDamage } from './files';
 import { failureIn, labOf } from './grading';
-import type { ProofProgress, Scenario, ScenarioProof } from './model';
+import { lazyWay, recipesFor } from './lazy-ways';
+import type { LazyWay, ProofProgress, Scenario, ScenarioProof } from './model';
 import { subjectOf } from './subject';
 import { playVariant, variantsOf } from './variants';
 import { LineError, repairOf } from './worlds';
@@ -25,8 +27,10 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
   const repair = await repairOf(scenario);
   const start = repair.states[0] as World;
   const lab = labOf(scenario, start);
-  const variants = variantsOf(repair, votersOf((await subjectOf(repair)).repaired));
-  const of = variants.length + 2;
+  const subject = await subjectOf(repair);
+  const variants = variantsOf(repair, votersOf(subject.repaired));
+  const recipes = mayHaveDamage(scenario) ? recipesFor(subject) : [];
+  const of = recipes.length + variants.length + 2;
 
   await tell({ done: 0, of });
   const startFails = (await failureIn(lab, start)) !== null;
@@ -34,11 +38,31 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
   await tell({ done: 1, of });
   const failure = await failureIn(lab, repair.end, repair.states);
   const repairPasses = failure === null;
-  let proof = { ...unproved(failure ? [failure] : []), holds: startFails && repairPasses, startFails, repairPasses };
+  let proof: ScenarioProof = {
+    ...unproved(failure ? [failure] : []),
+    holds: startFails && repairPasses,
+    startFails,
+    repairPasses,
+  };
   if (!proof.holds) return proof;
 
-  for (const [index, variant] of variants.entries()) {
+  const ways: LazyWay[] = [];
+  for (const [index, recipe] of recipes.entries()) {
     await tell({ done: index + 2, of, proof });
+
+    // The recipes build on each other, so the first cure is the one to tell.
+    if (!recipe.weakens && ways.some(({ outcome }) => outcome === 'cures')) continue;
+
+    const way = await lazyWay(lab, start, recipe);
+    if (way) ways.push(way);
+  }
+  if (recipes.length > 0) {
+    const holds = ways.every(({ outcome }) => outcome !== 'passes');
+    proof = { ...proof, holds, lazy: { tried: recipes.length, ways } };
+  }
+
+  for (const [index, variant] of variants.entries()) {
+    await tell({ done: recipes.length + index + 2, of, proof });
 
     // Of a line that can be left out, the parts need no trying.
     const line = stepText(repair.steps[variant.at] as ScriptStep);

@@ -3,15 +3,18 @@ import type { CheckFile } from '../../lab/format/schema';
 import { inBoth } from '../../text/translated';
 import { yamlText } from '../lab-yaml';
 import { MESSAGES, sentence } from './messages';
-import type { Demand, Row } from './model';
+import type { Demand, Row, Scenario } from './model';
+import { agedTraces, isDiscreet, isPuzzle, withoutTellingGoals } from './puzzle';
 
 /** What already works earns nothing, but breaking it costs this much. */
 const PENALTY_PERCENT = 50;
+/** A repair that adds a weakness is worse than none. */
+const PUZZLE_PENALTY_PERCENT = 100;
 
 /** An expectation has its own text in place of a reason. */
 const withoutReason = ({ otherwise: _otherwise, ...check }: CheckFile) => check;
 
-function goalsOf(demand: Demand) {
+function goalsOf(demand: Demand, penalty: number) {
   const { id, text, test } = demand;
   if (test.kind !== 'goal') return [];
 
@@ -20,7 +23,7 @@ function goalsOf(demand: Demand) {
     text: sentence(text),
     checks: test.checks,
     ...(test.settles && { settling: '!idle' }),
-    ...(!demand.differs && { guard: true, penalty: PENALTY_PERCENT }),
+    ...(!demand.differs && { guard: true, penalty }),
   };
 }
 
@@ -33,6 +36,18 @@ function inspectionOf(demands: readonly Demand[]) {
   const weight = Number(isTask);
 
   return expect.length > 0 ? [{ id: 'review', title: MESSAGES.review, weight, expect }] : [];
+}
+
+/** What the student has broken is named, but not what the damage has. */
+function discreetInspections(demands: readonly Demand[]) {
+  const [tasks, kept] = [true, false].map((wanted) =>
+    inspectionOf(demands.filter(({ differs }) => differs === wanted)),
+  );
+
+  return [
+    ...(tasks ?? []).map((trial) => ({ ...trial, discreet: true })),
+    ...(kept ?? []).map((trial) => ({ ...trial, id: 'still-sound', title: MESSAGES.stillSound })),
+  ];
 }
 
 const differs = ({ demands }: Row) => demands.some((demand) => demand.differs);
@@ -59,12 +74,15 @@ function trialsOf(row: Row) {
 }
 
 /** `rows` have only their chosen demands. The trials that tell the repair from the start come first. */
-export function testsText(rows: readonly Row[]): string {
+export function testsText(chosen: readonly Row[], scenario: Scenario): string {
+  const rows = isDiscreet(scenario) ? withoutTellingGoals(chosen) : chosen;
+  const penalty = isPuzzle(scenario) ? PUZZLE_PENALTY_PERCENT : PENALTY_PERCENT;
+  const faults = rows.flatMap(({ past }) => past ?? []);
   const demands = rows.flatMap((row) => row.demands);
-  const goals = demands.flatMap(goalsOf);
+  const goals = demands.flatMap((demand) => goalsOf(demand, penalty));
   const exam = [
     ...rows.filter(differs).flatMap(trialsOf),
-    ...inspectionOf(demands),
+    ...(isDiscreet(scenario) ? discreetInspections : inspectionOf)(demands),
     ...rows.filter((row) => !differs(row)).flatMap(trialsOf),
   ];
   const [tolerated = 'all'] = demands.flatMap(({ test }) => (test.kind === 'weaknesses' ? [test.tolerated] : []));
@@ -78,7 +96,9 @@ export function testsText(rows: readonly Row[]): string {
     // A latent goal tells the page and the prover that the work isn't done until the trials have passed.
     goals: [{ ...first, ...(exam.length > 0 && { latent: true }) }, ...others],
     ...(exam.length > 0 && { exam }),
-    trialPenalty: PENALTY_PERCENT,
+    trialPenalty: penalty,
     ...(tolerated.length > 0 && { tolerated }),
+    ...(isPuzzle(scenario) && { aged: agedTraces(scenario) }),
+    ...(faults.length > 0 && { faults }),
   });
 }

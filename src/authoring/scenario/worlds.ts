@@ -87,5 +87,5 @@ export async function repairOf(scenario: Scenario): Promise<Repair> {
 export async function worldOf(scenario: Scenario, state: 'healthy' | Side): Promise<World> {
   if (state === 'repaired') return (await repairOf(scenario)).end;
 
-  return startOf(state === 'healthy' ? { ...scenario, damage: '' } : scenario);
+  return startOf(state === 'healthy' ? { ...scenario, damage: '', ...(scenario.puzzle && { tests: '' }) } : scenario);
 }

@@ -119,12 +119,18 @@ const HIDDEN_ISSUES: readonly Issue['kind'][] = [
 ];
 
 /** Nothing is left to find then. An issue that remains, such as a job pinned to one node, is better named. */
-const isSolvedDrill = ({ lab, policy }: PublicView): boolean =>
-  !policy.isSealed && lab?.isDrill === true && lab.exam?.passed === true && !lab.isExamOutdated;
+const isSolved = ({ lab, policy }: PublicView): boolean =>
+  !policy.isSealed &&
+  (lab?.isDrill === true || !policy.showsIssues) &&
+  lab?.exam?.passed === true &&
+  !lab.isExamOutdated;
 
 /** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
-function concealHealth({ health, services }: PublicView, causes: boolean): Health {
-  const issues = health.issues.filter(({ kind }) => !(causes ? HIDDEN_ISSUES : NETWORK_ISSUES).includes(kind));
+function concealHealth({ health, services, policy }: PublicView, causes: boolean): Health {
+  const hidden = causes ? HIDDEN_ISSUES : NETWORK_ISSUES;
+  const issues = health.issues.filter(({ kind }) =>
+    policy.showsIssues ? !hidden.includes(kind) : kind === 'unanswered',
+  );
   const violations = health.violations.filter(({ kind }) => !causes || kind !== 'diverged');
   if (issues.length === health.issues.length && violations.length === health.violations.length) return health;
   const shown = { ...health, violations, issues: issues.length > 0 ? issues : [{ kind: 'withheld' } as const] };
@@ -193,7 +199,7 @@ function withoutLocked(world: World, view: PublicView): PublicView {
     ...(network && {
       faults: [],
       blocks: [],
-      health: isSolvedDrill(view) ? view.health : concealHealth(view, causes),
+      health: isSolved(view) ? view.health : concealHealth(view, causes),
       mechanism: concealMechanism(view.mechanism),
       roles: withoutPaths(view.roles),
       account: (view.account && concealAccount(view.account)[0]) ?? null,

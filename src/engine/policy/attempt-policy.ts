@@ -41,6 +41,8 @@ export interface AttemptPolicy {
   readonly showsResult: boolean;
   /** Whether the cluster is healthy. In an exam, that would tell whether its fault is repaired. */
   readonly showsHealth: boolean;
+  /** What is wrong with it, as far as `pcs status` shows that. A drill's page tells it, but a lab's puzzle may be just that. */
+  readonly showsIssues: boolean;
   /** Injected faults, and the state of cables and links. */
   readonly showsFaults: boolean;
   /** The stage's subjects that draw cables and settings. */
@@ -128,6 +130,7 @@ export function attemptPolicy(attempt: Attempt): AttemptPolicy {
     isFinishFinal: isSealed || (kind === 'exam' && delivery === 'local'),
     showsResult,
     showsHealth: !isSealed && !isFaultSecret,
+    showsIssues: kind !== 'lab' || !hasLock(attempt, 'causes'),
     showsFaults: !hasLock(attempt, 'faults', 'causes'),
     showsSettings,
     showsDiagnosis,

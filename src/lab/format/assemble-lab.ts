@@ -82,6 +82,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     after: file.after ?? null,
     part: file.part,
     machines: file.machines,
+    aged: file.aged ?? [],
     faults: file.faults ?? [],
     minutes: file.minutes ?? null,
     freeWaits: file.freeWaits ?? false,

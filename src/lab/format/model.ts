@@ -18,6 +18,7 @@ import type {
   ProbeFile,
   StageSubject,
   TopologyFile,
+  Trace,
   VariablesFile,
 } from './schema';
 import type { StressKind } from './stress-kinds';
@@ -153,6 +154,8 @@ export interface Trial {
   readonly weight: number | null;
   /** The percentage of the earned points that is withheld until it has passed. */
   readonly penalty?: number;
+  /** A failure doesn't tell which expectation was missed. */
+  readonly isDiscreet?: boolean;
   /** Earlier writes reach the disks before it begins. */
   readonly flushesFirst?: boolean;
   readonly actions: readonly ActionFile[];
@@ -215,6 +218,8 @@ export interface Lab {
   readonly handouts: readonly (HandoutFile & { readonly content: string })[];
   readonly faults: readonly ActionFile[];
   readonly minutes: number | null;
+  /** The traces of `before.sh` that are removed. */
+  readonly aged: readonly Trace[];
   /** The time limit doesn't run while a command waits. */
   readonly freeWaits: boolean;
   /** SELinux denies servers the files that have a wrong label. */

@@ -148,6 +148,10 @@ export const labSchema = z.strictObject({
     en: 'Files that are handed out, before before.sh is typed.',
     ko: 'before.sh를 실행하기 전에 나누어 주는 파일입니다.',
   }),
+  aged: optional(list(z.enum(['logs', 'times', 'checkpoints', 'backups'])), {
+    en: "The traces of before.sh that are removed, before the faults: logs (system and cluster logs keep only its warnings, errors and kernel messages), times (of files on the machines' own disks), checkpoints (CIB checkpoints and scheduler inputs), backups (of firewalld, LVM and targetcli).",
+    ko: 'faults를 주입하기 전에 지울 before.sh의 흔적입니다. logs(시스템과 클러스터 로그에 경고, 오류, 커널 메시지만 남김), times(머신 자체 디스크의 파일 시각), checkpoints(CIB 체크포인트와 스케줄러 입력), backups(firewalld, LVM, targetcli의 백업)',
+  }),
   faults: optional(list(action), {
     en: 'What is broken when the lab begins, after before.sh.',
     ko: 'before.sh 다음에 주입해 두는 장애입니다.',
@@ -249,6 +253,7 @@ export const labSchema = z.strictObject({
 });
 
 export type LabFile = z.infer<typeof labSchema>;
+export type Trace = NonNullable<LabFile['aged']>[number];
 export type Difficulty = NonNullable<LabFile['difficulty']>;
 export type StageSubject = NonNullable<LabFile['subject']>;
 export type TopologyFile = z.infer<typeof topology>;

@@ -17,6 +17,10 @@ export const trial = z.strictObject({
     en: 'Its points. A trial with a weight must be passed to pass a lab without passMark.',
     ko: '배점입니다. passMark가 없으면 배점이 있는 시험을 통과해야 실습을 통과합니다.',
   }),
+  discreet: optional(z.boolean(), {
+    en: "A failure doesn't say which entry of expect was missed, or why.",
+    ko: '실패해도 expect의 어느 조건을 왜 충족하지 못했는지 알려 주지 않습니다.',
+  }),
   do: optional(list(action, 1), {
     en: 'Faults, waits and commands, in this order.',
     ko: '순서대로 실행하는 장애, 대기, 명령입니다.',

@@ -65,6 +65,11 @@ export interface TrialOptions {
 /** How often expectations are checked, in simulated ms. */
 const POLL_MS = 500;
 
+const STILL_WRONG = {
+  ko: '아직 잘못된 곳이 있습니다. 어디인지는 직접 찾아보십시오.',
+  en: 'Something is still wrong. Finding it is up to you.',
+};
+
 const startOf = (trial: Trial, world: World) => (trial.flushesFirst ? flushed(world) : world);
 
 /** Only the verdict is meant for students: see `compareWithHealthy`. */
@@ -202,6 +207,8 @@ async function playScript(
       if (now > deadline || (now < deadline && !check.predicate)) continue;
       const failure = await failureOf(check, present, probeBudget(), moments);
       if (failure && now === deadline) {
+        if (trial.isDiscreet) return { ...end('failed', failed(STILL_WRONG)), isUnjudged: failure.isUnjudged };
+
         const { headline, detail } = await missed(expected, failure, present);
         const waits = (await import('./seen')).seenWaiting([...moments, present]);
         const attempt = end('failed', { headline, detail: joined(detail, ...waits) }, failure.scenario);
@@ -225,7 +232,7 @@ async function playScript(
 
 /** A long timer can put the cluster's reaction off until after the last deadline. What was expected then must outlast it. */
 async function lateFailure(
-  { actions, expect }: Trial,
+  { actions, expect, isDiscreet }: Trial,
   sandbox: Sandbox,
   moments: Attempt['moments'],
   wait: (ms: Millis) => Promise<boolean>,
@@ -243,7 +250,7 @@ async function lateFailure(
   const within = Math.round(longest + (world.now - lastDeadline) / 1000);
   for (const expected of expect.filter((each) => each.within === longest)) {
     const failure = await failureOf(expected.check, world, probeBudget(), moments);
-    if (failure) return missed({ ...expected, within }, failure, world);
+    if (failure) return isDiscreet ? failed(STILL_WRONG) : missed({ ...expected, within }, failure, world);
   }
   return null;
 }

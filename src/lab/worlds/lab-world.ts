@@ -88,7 +88,8 @@ export async function labWorld(
 }
 
 /** Students are to find what is wrong by themselves. A drill keeps the record for its debrief, and hides it with `causes`. */
-const hidesSetup = ({ locked }: Lab): boolean => locked.includes('diagnosis') && !locked.includes('causes');
+const hidesSetup = ({ locked, aged }: Lab): boolean =>
+  aged.length > 0 || (locked.includes('diagnosis') && !locked.includes('causes'));
 
 /**
  * A lab's start world for a student who chose `tools`. The choice is applied after the set-up, so that the set-up scripts of
@@ -168,22 +169,30 @@ async function solvedWorld(id: string, seed: number, find: FindLab, dependents: 
 }
 
 async function preparedWorld(lab: Lab, base: World, observer: SetupObserver): Promise<World> {
-  const { handouts, before, faults } = lab;
+  const { handouts, before, faults, aged } = lab;
   if (handouts.length === 0 && !before && faults.length === 0) return base;
 
   const build = () => applySetup(lab, base, observer);
   if (observer.onMoment || observer.onProgress || observer.onStage) return build();
-  return storedWorld({ builder: 'lab-world', inputs: { base, handouts, before, faults } }, build);
+  return storedWorld(
+    { builder: 'lab-world', inputs: { base, handouts, before, faults, ...(aged.length > 0 && { aged }) } },
+    build,
+  );
 }
 
 async function applySetup(
-  { handouts, before, faults, source }: Lab,
+  { handouts, before, faults, aged, source }: Lab,
   base: World,
   { onMoment, onProgress, onStage, pause }: SetupObserver,
 ): Promise<World> {
-  const sandbox = new Sandbox(base);
-  if (pause) sandbox.runtime.pause = pause;
-  if (onMoment) sandbox.runtime.onLeave = onMoment;
+  const sandboxOf = (world: World) => {
+    const sandbox = new Sandbox(world);
+    if (pause) sandbox.runtime.pause = pause;
+    if (onMoment) sandbox.runtime.onLeave = onMoment;
+    return sandbox;
+  };
+
+  let sandbox = sandboxOf(base);
   for (const [at, handout] of handouts.entries())
     await placed(source.place(['files', at]), async () => installHandout(sandbox, handout));
   let done = 0;
@@ -193,6 +202,7 @@ async function applySetup(
       mustSucceed(command, result);
       return advance();
     });
+  if (aged.length > 0) sandbox = sandboxOf((await import('./aged')).aged(base, sandbox.world, aged));
   onStage?.(sandbox.world);
   for (const [at, action] of faults.entries()) {
     await placed(source.place(['faults', at]), async () => {

@@ -17,10 +17,10 @@ describe('the tests that a scenario gets by default', () => {
       const tested = withTests(scenario, rows);
       expect(problemsOf(filesOf(tested))).toEqual([]);
 
-      const lab = labOf(tested, await worldOf(scenario, 'broken'));
+      const lab = labOf(tested, await worldOf(tested, 'broken'));
 
       const failureOf = async (attempt: string) => {
-        const { end, problems } = await repairOf({ ...scenario, repair: attempt });
+        const { end, problems } = await repairOf({ ...tested, repair: attempt });
         expect(problems).toEqual([]);
         return failureIn(lab, end);
       };

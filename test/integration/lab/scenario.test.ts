@@ -127,11 +127,11 @@ describe("the author's own faults and checks", { timeout: TIMEOUT_MS }, () => {
     expect(scenarioOf(filesOf(scenario))).toEqual(scenario);
   });
 
-  it('cost half the points when they fail, as a shortcut does', () => {
+  it('cost all points when they fail, as a shortcut does', () => {
     const { exam } = readLab(null, studentEdition(filesOf(scenario)));
 
-    expect(exam.find(({ title }) => title.en === 'website dies')).toMatchObject({ weight: 0, penalty: 50 });
-    expect(exam.find(({ id }) => id === 'weaknesses')).toMatchObject({ weight: 0, penalty: 50 });
+    expect(exam.find(({ title }) => title.en === 'website dies')).toMatchObject({ weight: 0, penalty: 100 });
+    expect(exam.find(({ id }) => id === 'weaknesses')).toMatchObject({ weight: 0, penalty: 100 });
   });
 });
 

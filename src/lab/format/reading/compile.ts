@@ -326,11 +326,12 @@ export class Compiler {
     };
   }
 
-  #trial({ id, title, weight, do: actions = [], expect, always }: TrialFile, path: Path): Trial {
+  #trial({ id, title, weight, discreet, do: actions = [], expect, always }: TrialFile, path: Path): Trial {
     return {
       id,
       title,
       weight: weight ?? null,
+      ...(discreet && { isDiscreet: true }),
       actions,
       expect: expect.flatMap((expected, at) => {
         const place = [...path, 'expect', at];

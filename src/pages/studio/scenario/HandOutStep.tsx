@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { mayHaveDamage } from '../../../authoring/scenario/files';
 import type { ProofProgress, Scenario, ScenarioProof } from '../../../authoring/scenario/model';
 import { warningsOf } from '../../../authoring/scenario/warnings';
 import type { LabFiles } from '../../../lab/format/files';
@@ -93,13 +94,17 @@ function ProvedLab({ scenario, warnings }: { scenario: Scenario; warnings: reado
   const proof = final ?? progress?.proof;
   if (error) return <Screen title={t.notProved}>{error}</Screen>;
 
-  const proved = warnings.length > 0 || final?.loose.length ? t.provedWithWarnings : t.proved;
+  const ways = proof?.lazy?.ways ?? [];
+  const hasWarnings = warnings.length + ways.length > 0 || final?.loose.length;
+  const sound = hasWarnings ? t.provedWithWarnings : t.proved;
+  const proved = ways.some(({ outcome }) => outcome === 'cures') ? t.provedButBlind : sound;
+  const doing = mayHaveDamage(scenario) && !proof?.lazy ? t.tryingLazy : t.varying;
 
   return (
     <Screen title={final ? (final.holds ? proved : t.notProved) : t.proving}>
       <div className={styles.proof} data-verdict={final && (final.holds ? 'holds' : 'fails')}>
         {proof && <Findings proof={proof} warnings={warnings} isFinal={final !== undefined} />}
-        {!final && <Waiting text={proof ? t.varying : t.grading} progress={progress} />}
+        {!final && <Waiting text={proof ? doing : t.grading} progress={progress} />}
       </div>
       {proof && <HandOutLinks isProved={proof.holds} />}
     </Screen>
@@ -115,7 +120,7 @@ interface FindingsProps {
 function Findings({ proof, warnings, isFinal }: FindingsProps) {
   const t = useStepMessages();
   const translate = useTranslate();
-  const { startFails, repairPasses, failures, loose, tried } = proof;
+  const { startFails, repairPasses, failures, loose, tried, lazy } = proof;
 
   return (
     <ul>
@@ -132,6 +137,16 @@ function Findings({ proof, warnings, isFinal }: FindingsProps) {
       {[...new Set([...failures, ...warnings].map(translate))].map((text) => (
         <li key={text} className={styles.finding}>
           {text}
+        </li>
+      ))}
+      {lazy?.ways.length === 0 && (
+        <li>
+          <StatusMark status="good" /> {t.noLazyWay(lazy.tried)}
+        </li>
+      )}
+      {lazy?.ways.map(({ name, outcome }) => (
+        <li key={name.en} className={styles.finding}>
+          {t.lazyWay[outcome](translate(name))}
         </li>
       ))}
       {isFinal && tried > 0 && loose.length === 0 && (

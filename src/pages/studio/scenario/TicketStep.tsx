@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import { chosenRows } from '../../../authoring/scenario/edit';
+import { chosenRows, isBuild } from '../../../authoring/scenario/edit';
 import type { Comparison, Row, Scenario, Ticket } from '../../../authoring/scenario/model';
+import { isDiscreet } from '../../../authoring/scenario/puzzle';
 import { LANGUAGES } from '../../../text/translated';
 import { useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
@@ -58,6 +59,18 @@ export function TicketStep({ scenario, comparison }: { scenario: Scenario; compa
           onChange={({ target }) => write({ title, text: target.value })}
         />
       </div>
+      {!isBuild(scenario) && (
+        <label>
+          <input
+            type="checkbox"
+            checked={!isDiscreet(scenario)}
+            onChange={({ target }) =>
+              changeScenario((latest) => ({ ...latest, puzzle: { showsMore: target.checked } }))
+            }
+          />{' '}
+          {t.showsMore}
+        </label>
+      )}
       {comparison && <Demanded rows={chosenRows(scenario, comparison.rows)} />}
     </Screen>
   );
