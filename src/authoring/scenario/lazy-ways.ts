@@ -18,7 +18,10 @@ export function recipesFor({ repair, repaired, services }: Subject): Recipe[] {
   if (nodes.length === 0) return [];
 
   const guarded = Object.values(start.machines).flatMap(({ name, kind }) => (kind === 'hypervisor' ? [] : name));
-  return [...blindRecipes({ nodes, guarded, services: services.map(({ id }) => id) }), ...rollbacks(start, nodes)];
+  const [cleanup, ...others] = blindRecipes({ nodes, guarded, services: services.map(({ id }) => id) });
+
+  // Each rollback ends with a cleanup, and must not get the credit for it.
+  return [cleanup ?? [], rollbacks(start, nodes), others].flat();
 }
 
 /** The score, or an upper bound of it as soon as that `isEnough`. Trials take most of a proof's time. */

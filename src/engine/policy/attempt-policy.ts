@@ -130,7 +130,7 @@ export function attemptPolicy(attempt: Attempt): AttemptPolicy {
     isFinishFinal: isSealed || (kind === 'exam' && delivery === 'local'),
     showsResult,
     showsHealth: !isSealed && !isFaultSecret,
-    showsIssues: kind !== 'lab' || !hasLock(attempt, 'causes'),
+    showsIssues: !(kind === 'lab' && hasLock(attempt, 'causes') && hasLock(attempt, 'stress')),
     showsFaults: !hasLock(attempt, 'faults', 'causes'),
     showsSettings,
     showsDiagnosis,
