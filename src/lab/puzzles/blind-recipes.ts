@@ -123,9 +123,13 @@ export async function afterRecipe(start: World, { steps }: Recipe, kept: readonl
   const sandbox = new Sandbox(start).headless();
 
   for (const step of steps) {
-    if (isDirective(step)) await sandbox.wait(Number(step.command) * 1000);
-    else if (sandbox.world.machines[step.machine]?.power === 'running') await sandbox.type(step);
+    if (!isDirective(step)) {
+      if (sandbox.world.machines[step.machine]?.power === 'running') await sandbox.type(step);
+      continue;
+    }
 
+    // Only a cluster at rest can tell: one that is restarting has no configuration yet.
+    await sandbox.wait(Number(step.command) * 1000);
     for (const check of kept) if (await failureOf(check, sandbox.world)) return null;
   }
   return sandbox.world;

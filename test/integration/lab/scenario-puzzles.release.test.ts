@@ -19,7 +19,7 @@ const PUZZLES = [
     damage: `node2# ${iscsiStartup('manual')}; iscsiadm -m node -u`,
     repair: `node2# ${iscsiStartup('automatic')}; iscsiadm -m node -l`,
     on: 'node2',
-    telling: /node\.startup|logout|logging out/i,
+    telling: /node\.startup|logging out|is shutdown/i,
   },
   {
     name: 'a file under /etc',
