@@ -19,7 +19,7 @@ const PUZZLES = [
     damage: `node2# ${iscsiStartup('manual')}; iscsiadm -m node -u`,
     repair: `node2# ${iscsiStartup('automatic')}; iscsiadm -m node -l`,
     on: 'node2',
-    telling: /node\.startup|logging out|is shutdown/i,
+    telling: /node\.startup|logging out/i,
   },
   {
     name: 'a file under /etc',
@@ -62,13 +62,17 @@ describe.each(PUZZLES)('damage to $name', { timeout: TIMEOUT_MS }, ({ cluster, d
   });
 });
 
+it('keeps the warning of a lost session, but not as the latest news', { timeout: TIMEOUT_MS }, async () => {
+  const [{ cluster, damage, repair }] = PUZZLES;
+  const student = await studentOf((await puzzleOf(cluster, damage, repair)).scenario);
+
+  expect(await student.sees('node2', 'journalctl')).toContain('is shutdown');
+  expect(await student.sees('node2', 'journalctl | tail -2')).not.toMatch(/iscsi|scsi/i);
+});
+
 describe('the proof', { timeout: TIMEOUT_MS }, () => {
   it('tells the author that a reboot is the cure', async () => {
-    const { scenario } = await puzzleOf(
-      'pair',
-      'node1# pcs cluster stop node2 --force',
-      'node1# pcs cluster start node2',
-    );
+    const { scenario } = await puzzleOf('trio', 'node1# pcs cluster stop node2', 'node1# pcs cluster start node2');
 
     expect(await proveScenario(scenario)).toMatchObject({
       holds: true,
