@@ -7,13 +7,6 @@ title:
 hint:
   ko: 처음 쿼럼을 얻는 조건은 votequorum의 옵션입니다. 바꾸려면 클러스터를 중지해야 합니다.
   en: An option of votequorum says when quorum is first gained. It can be changed only while the cluster is stopped.
-explanation:
-  ko: >-
-    wait_for_all을 켜면 모든 노드가 한 번 모인 뒤에야 쿼럼이 생기고, 그 뒤에는 과반수이면 됩니다. 끄면 과반수가 모이는 즉시 나머지 노드를
-    펜싱하고 서비스를 시작합니다.
-  en: >-
-    With wait_for_all there is no quorum until all nodes have been seen together. After that a majority is enough. Without it,
-    the first majority fences the missing node and starts the services.
 source: votequorum(5), wait_for_all; pcs(8), quorum update
 touches: [quorum]
 mayChange: [quorum.wait_for_all]
@@ -29,6 +22,9 @@ checks:
 
 requirements:
   - id: wait
+    explanation:
+      ko: wait_for_all을 켜면 모든 노드가 한 번 모인 뒤에야 쿼럼이 생기고, 그 뒤에는 과반수이면 됩니다.
+      en: With wait_for_all there is no quorum until all nodes have been seen together. After that a majority is enough.
     request:
       ko: 먼저 켜진 두 노드는 세 번째 노드가 올 때까지 쿼럼을 얻지 않아야 합니다. 그 뒤에는 지금처럼 두 노드로 충분해야 합니다.
       en: The first two must not gain quorum until the third has joined. From then on, two nodes must be enough, as they are today.
@@ -51,6 +47,13 @@ requirements:
     mistake: a# pcs property set startup-fencing=false
 
   - id: go-ahead
+    explanation:
+      ko: >-
+        wait_for_all이 켜져 있으면 모든 노드가 한 번 모일 때까지 쿼럼이 생기지 않습니다. 끄면 과반수가 모이는 즉시 나머지 노드를 펜싱하고
+        서비스를 시작합니다.
+      en: >-
+        wait_for_all withholds quorum until all nodes have been seen together. Without it, the first majority fences the missing node
+        and starts the services.
     setup: a# pcs cluster stop --all; pcs quorum update wait_for_all=1; pcs cluster start --all --wait=120
     request:
       ko: 지난번에는 그동안 서비스가 내내 중단되었습니다. 두 노드가 켜지면 사람의 개입 없이 쿼럼을 얻게 하십시오.

@@ -8,12 +8,8 @@ hint:
   ko: 알림 에이전트는 이벤트가 발생한 노드에서 hacluster 계정으로 실행됩니다.
   en: An alert agent runs on the node where the event happens, as the user hacluster.
 explanation:
-  ko: >-
-    알림 설정은 CIB에 있지만, 에이전트와 hacluster가 쓸 수 있는 파일은 노드마다 있어야 합니다. 에이전트는 수신자마다 한 번 실행되며, 시각의
-    형식은 timestamp-format으로 정합니다.
-  en: >-
-    The alert is in the CIB, but every node needs the agent, and a file that hacluster can write. The agent runs once for each
-    recipient, and timestamp-format sets the form of the time.
+  ko: 알림 설정은 CIB에 있지만, 에이전트와 hacluster가 쓸 수 있는 파일은 노드마다 있어야 합니다.
+  en: The alert is in the CIB, but every node needs the agent, and a file that hacluster can write.
 source: Pacemaker Explained, Using the Sample Alert Agents and Alert Meta-Attributes
 values:
   log: [/var/log/cluster-events.log, /var/log/ha-audit.log]
@@ -66,6 +62,9 @@ prepare: |
 
 requirements:
   - id: with-date
+    explanation:
+      ko: 시각의 형식은 timestamp-format으로 정합니다.
+      en: timestamp-format sets the form of the time.
     values: {files: [1]}
     request:
       ko: 각 줄에는 2023-12-31 형식의 날짜가 있어야 합니다.
@@ -100,6 +99,9 @@ requirements:
     mistake: a# pcs alert create id=audit path={{agent}}; pcs alert recipient add audit value={{log}}
 
   - id: two-files
+    explanation:
+      ko: 알림 에이전트는 수신자마다 한 번 실행됩니다.
+      en: An alert's agent runs once for each recipient.
     values: {files: [2]}
     request:
       ko: 운영 팀을 위해 같은 이벤트를 `/var/log/operations.log` 파일에도 기록하십시오.

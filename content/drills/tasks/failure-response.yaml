@@ -7,9 +7,6 @@ title:
 hint:
   ko: 동작(operation)마다 실패했을 때의 대응을 지정할 수 있습니다. 죽은 것을 알아채는 동작은 무엇입니까?
   en: Each operation can say what follows when it fails. Which operation notices a crash?
-explanation:
-  ko: 모니터의 on-fail이 대응을 정합니다. 기본값 restart는 리소스를 재시작하고, fence는 노드를 펜싱하며, block과 stop은 관리자를 기다립니다.
-  en: The monitor's on-fail decides. The default restarts the resource, fence fences its node, and block and stop wait for an administrator.
 source: Pacemaker Explained, Operation Properties
 touches: [fenced-nodes]
 values:
@@ -21,6 +18,9 @@ checks:
 
 requirements:
   - id: fence
+    explanation:
+      ko: 모니터의 on-fail이 대응을 정합니다. 기본값 restart는 리소스를 재시작하고, fence는 노드를 펜싱합니다.
+      en: The monitor's on-fail decides. The default restarts the resource, and fence fences its node.
     request:
       ko: "`{{app}}` 애플리케이션은 죽을 때 커널에 잠금을 남깁니다. 죽으면 클러스터가 2분 안에 그 노드를 펜싱하고 애플리케이션을 다시 시작하게 하십시오."
       en: >-
@@ -49,6 +49,9 @@ requirements:
     mistake: a# pcs resource update {{app}} op stop on-fail=fence
 
   - id: wait
+    explanation:
+      ko: 모니터의 on-fail이 대응을 정합니다. 기본값 restart는 리소스를 재시작하고, block과 stop은 관리자를 기다립니다.
+      en: The monitor's on-fail decides. The default restarts the resource, and block and stop wait for an administrator.
     setup: a# pcs resource update {{app}} op monitor interval=10s on-fail=fence
     request:
       ko: >-

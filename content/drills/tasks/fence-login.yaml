@@ -8,12 +8,8 @@ hint:
   ko: 펜스 에이전트의 파라미터 설명을 읽어 보십시오. 장치는 어느 노드에서든 실행될 수 있습니다.
   en: Read the fence agent's list of parameters. Any node may have to run a device.
 explanation:
-  ko: >-
-    펜스 장치는 서비스에 영향 없이 바꿀 수 있지만, 빠뜨린 장치는 펜싱할 때에야 드러납니다. password_script나 SSH 키를 쓰면 암호가
-    CIB에 남지 않으며, 그 파일은 모든 노드에 있어야 합니다.
-  en: >-
-    Fence devices can be changed without touching the service, but one that was missed shows only when it has to fence.
-    password_script or an SSH key keeps the password out of the CIB, and every node then needs that file.
+  ko: 펜스 장치는 서비스에 영향 없이 바꿀 수 있지만, 빠뜨린 장치는 펜싱할 때에야 드러납니다.
+  en: Fence devices can be changed without touching the service, but one that was missed shows only when it has to fence.
 source: fence_virsh(8)
 touches: [fence-devices]
 mayChange: [fence-* parameter passw*, fence-* parameter identity_file, fence-* parameter ssh*, fence-* parameter *_timeout]
@@ -54,6 +50,9 @@ requirements:
     mistake: a# pcs stonith update fence-{{a}} ip={{public}}.1
 
   - id: hidden-password
+    explanation:
+      ko: password_script나 SSH 키를 쓰면 암호가 CIB에 남지 않으며, 그 파일은 모든 노드에 있어야 합니다.
+      en: password_script or an SSH key keeps the password out of the CIB, and every node then needs that file.
     request:
       ko: >-
         감사에서 하이퍼바이저의 암호가 클러스터 설정에 그대로 보인다는 지적을 받았습니다. 펜스 장치의 파라미터에서 암호를 없애십시오. 모든 노드가 계속 모든

@@ -8,12 +8,8 @@ hint:
   ko: 지연은 살아남아야 할 노드를 펜싱하는 쪽에 둡니다. 이미 설정된 지연도 확인하십시오.
   en: A delay belongs on the fencing of the node that should survive. Look for a delay that is there already.
 explanation:
-  ko: >-
-    장치의 고정 지연은 그 장치가 펜싱하는 노드를 보호합니다. priority-fencing-delay는 우선순위가 높은 리소스를 실행하는 노드를 보호하며,
-    리소스에 priority가 있어야 동작합니다. 두 지연은 더해집니다.
-  en: >-
-    A fixed delay on a device protects the node that the device fences. priority-fencing-delay protects whichever node runs the
-    resources with the highest priority, if any has one. The two delays add up.
+  ko: 장치의 지연과 priority-fencing-delay는 더해집니다.
+  en: A device's delay and priority-fencing-delay add up.
 source: Pacemaker Explained, pcmk_delay_base and priority-fencing-delay
 touches: [fence-devices, quorum, timing, priority]
 mayChange: [fence-* parameter pcmk_delay_*, fence-* parameter delay, fence-* parameter *_timeout, property stonith-timeout]
@@ -37,6 +33,9 @@ checks:
 
 requirements:
   - id: fixed-node
+    explanation:
+      ko: 장치의 고정 지연은 그 장치가 펜싱하는 노드를 보호합니다.
+      en: A fixed delay on a device protects the node that the device fences.
     request:
       ko: >-
         이제 {{b}} 노드의 하드웨어가 더 좋으므로, 서비스가 어디에 있든 이 노드가 살아남아야 합니다. 5초에서 30초 사이의 여유를 주고, {{a}}의
@@ -81,6 +80,9 @@ requirements:
     mistake: a# pcs stonith update fence-{{b}} pcmk_delay_base=5s
 
   - id: serving-node
+    explanation:
+      ko: priority-fencing-delay는 우선순위가 높은 리소스를 실행하는 노드를 보호하며, 리소스에 priority가 있어야 동작합니다.
+      en: priority-fencing-delay protects whichever node runs the resources with the highest priority, if any has one.
     mayChange: [property priority-fencing-delay, default priority]
     request:
       ko: 어느 쪽이든 그 순간 {{service}}을 실행하는 노드가 운에 기대지 않고 살아남아야 합니다.

@@ -7,13 +7,6 @@ title:
 hint:
   ko: GFS2의 크기와 저널 수는 마운트한 상태에서 한 노드에서만 바꿉니다.
   en: GFS2 gains space and journals while it is mounted, from one node.
-explanation:
-  ko: >-
-    GFS2는 마운트하는 노드마다 저널이 하나 필요하며, gfs2_jadd에는 추가할 개수를 줍니다. 공간을 늘릴 때는 볼륨을 늘린 뒤 gfs2_grow를
-    실행합니다. 새 디스크는 볼륨 그룹에 넣기 전에 모든 노드가 볼 수 있어야 합니다.
-  en: >-
-    GFS2 needs a journal for each node that mounts it, and gfs2_jadd takes the number to add. For more space, extend the volume
-    and then run gfs2_grow. Every node must see the new disk before it joins the volume group.
 source: gfs2_grow(8); gfs2_jadd(8); lvmdevices(8)
 disks: [vdb]
 checks:
@@ -24,6 +17,9 @@ checks:
 
 requirements:
   - id: more-nodes
+    explanation:
+      ko: GFS2는 마운트하는 노드마다 저널이 하나 필요하며, gfs2_jadd에는 추가할 개수를 줍니다.
+      en: GFS2 needs a journal for each node that mounts it, and gfs2_jadd takes the number to add.
     values: {count: [4, 5]}
     request:
       ko: 다음 달에 클러스터가 {{count}}노드로 늘어납니다. 정확히 그만큼의 노드가 동시에 마운트할 수 있도록 `{{directory}}`의 파일 시스템을 준비하십시오.
@@ -42,6 +38,9 @@ requirements:
     mistake: a# gfs2_jadd -J 8 -j {{count}} {{directory}}
 
   - id: more-space
+    explanation:
+      ko: 공간을 늘릴 때는 볼륨을 늘린 뒤 gfs2_grow를 실행합니다. 새 디스크는 볼륨 그룹에 넣기 전에 모든 노드가 볼 수 있어야 합니다.
+      en: For more space, extend the volume and then run gfs2_grow. Every node must see the new disk before it joins the volume group.
     values: {size: [900, 1200]}
     request:
       ko: "`{{directory}}`의 공간이 부족합니다. 새 공유 디스크 `/dev/vdb` 장치로 파일 시스템을 {{size}} MiB 이상으로 늘리십시오."

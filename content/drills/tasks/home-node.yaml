@@ -8,10 +8,8 @@ hint:
   ko: 이 리소스의 위치 점수와 스티키니스를 비교해 보십시오.
   en: Compare this resource's location scores with its stickiness.
 explanation:
-  ko: 위치 점수가 스티키니스보다 크면 리소스가 페일백하고, 작으면 시작할 때만 그 노드를 고릅니다. 다른 노드를 금지하면 페일오버할 수 없습니다.
-  en: >-
-    A resource fails back if its location score exceeds its stickiness. A lower score only decides where it starts. Banning the
-    other nodes would prevent a failover.
+  ko: 다른 노드를 금지하면 페일오버할 수 없습니다.
+  en: Banning the other nodes would prevent a failover.
 source: Pacemaker Explained, Deciding Which Nodes a Resource Can Run On
 values:
   app: [reports, search, mailer]
@@ -43,6 +41,9 @@ checks:
 
 requirements:
   - id: failback
+    explanation:
+      ko: 위치 점수가 스티키니스보다 크면 리소스가 페일백합니다.
+      en: A resource fails back if its location score exceeds its stickiness.
     request:
       ko: "{{home}} 노드가 돌아오면 저절로 그 노드로 돌아가야 합니다."
       en: When {{home}} is back, it must return there by itself.
@@ -66,6 +67,9 @@ requirements:
     mistake: a# pcs constraint location {{app}} prefers {{home}}=50
 
   - id: stay
+    explanation:
+      ko: 위치 점수가 스티키니스보다 작으면 시작할 때만 그 노드를 고르고, 페일백하지 않습니다.
+      en: A location score below the resource's stickiness only decides where it starts, so it doesn't fail back.
     request:
       ko: 옮길 때마다 세션이 끊기므로, {{home}} 노드가 돌아와도 실행 중인 노드에 머물러야 합니다.
       en: Every move drops its sessions, so it must stay where it is when {{home}} comes back.

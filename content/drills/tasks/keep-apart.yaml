@@ -7,11 +7,6 @@ title:
 hint:
   ko: 코로케이션 제약 조건의 점수와 방향을 생각해 보십시오. 스티키니스도 점수에 더해집니다.
   en: Think about the score and the direction of a colocation constraint. Stickiness counts towards the score too.
-explanation:
-  ko: 점수가 -INFINITY인 코로케이션은 노드가 하나만 남아도 지켜지므로 종속된 쪽이 중지됩니다. 유한한 음수는 선호일 뿐이며, 다시 떨어지려면 스티키니스보다 커야 합니다.
-  en: >-
-    A colocation of -INFINITY holds even on the last node, so the dependent resource stops. A finite negative score is only a
-    preference, and must outweigh stickiness to part them again.
 source: Pacemaker Explained, Mandatory Placement and Advisory Placement
 values:
   database: [orders-db, stock-db, ledger-db]
@@ -59,6 +54,9 @@ checks:
 
 requirements:
   - id: never
+    explanation:
+      ko: 점수가 -INFINITY인 코로케이션은 노드가 하나만 남아도 지켜지므로 종속된 쪽이 중지됩니다.
+      en: A colocation of -INFINITY holds even on the last node, so the dependent resource stops.
     request:
       ko: 어느 노드든 하나만 남으면 데이터베이스만 실행하고, 배치 작업은 다른 노드가 돌아올 때까지 기다려야 합니다.
       en: If only one node is left, whichever it is, the database runs there and the job waits until another is back.
@@ -81,6 +79,13 @@ requirements:
     mistake: a# pcs constraint colocation add {{database}} with {{job}} -INFINITY
 
   - id: unless-alone
+    explanation:
+      ko: >-
+        점수가 유한한 음수인 코로케이션은 선호일 뿐이므로 노드가 하나만 남으면 둘이 함께 실행됩니다. 다시 떨어지려면 그 크기가 스티키니스보다 커야
+        합니다.
+      en: >-
+        A colocation with a finite negative score is only a preference, so both resources run on the last node. It must outweigh
+        stickiness to part them again.
     request:
       ko: 다만 어느 노드든 하나만 남으면 둘 다 그 노드에서 실행하고, 다른 노드가 돌아오면 저절로 다시 떨어져야 합니다.
       en: But if only one node is left, whichever it is, both must run there, and part by themselves when another is back.

@@ -7,13 +7,6 @@ title:
 hint:
   ko: votequorum(5)의 옵션과 쿼럼 장치의 알고리즘을 비교해 보십시오.
   en: Compare the options in votequorum(5) with the algorithms of a quorum device.
-explanation:
-  ko: >-
-    last_man_standing은 노드가 하나씩 빠질 때 기대 표 수를 낮추며, 둘에서 하나로 줄 때는 auto_tie_breaker가 필요합니다. 두
-    노드를 한꺼번에 잃어도 버티려면 lms 알고리즘의 쿼럼 장치가 필요합니다.
-  en: >-
-    last_man_standing lowers the expected votes as nodes leave one by one, and needs auto_tie_breaker for the step from two to
-    one. To lose two nodes at once, the cluster needs a quorum device with the lms algorithm.
 source: votequorum(5), last_man_standing; corosync-qdevice(8)
 touches: [quorum, timing]
 machines: [spare]
@@ -25,6 +18,13 @@ request:
 
 requirements:
   - id: one-by-one
+    explanation:
+      ko: >-
+        last_man_standing은 노드가 하나씩 빠질 때 기대 표 수를 낮추며, 둘에서 하나로 줄 때는 auto_tie_breaker가
+        필요합니다.
+      en: >-
+        last_man_standing lowers the expected votes as nodes leave one by one, and needs auto_tie_breaker for the step from two to
+        one.
     request:
       ko: 정전 때는 {{first}} 이외의 노드를 1분 간격으로 하나씩 종료합니다. 중재자로 쓸 수 있는 머신은 없습니다.
       en: During a power cut, the nodes other than {{first}} are shut down one by one, a minute apart. No other machine may serve as an arbiter.
@@ -64,6 +64,9 @@ requirements:
     mistake: a# pcs cluster stop --all; pcs quorum update last_man_standing=1 wait_for_all=1; pcs cluster start --all --wait=120
 
   - id: two-at-once
+    explanation:
+      ko: 두 노드를 한꺼번에 잃어도 버티려면 lms 알고리즘의 쿼럼 장치가 필요합니다.
+      en: To lose two nodes at once, the cluster needs a quorum device with the lms algorithm.
     request:
       ko: 어느 두 노드가 동시에 고장 나도 그래야 합니다. {{spare}} 머신을 중재자로 쓸 수 있습니다. pcsd가 실행 중이고 암호는 노드와 같습니다.
       en: This must hold when any two nodes fail at the same moment. {{spare}} may serve as an arbiter. It runs pcsd, with the nodes' passwords.

@@ -8,19 +8,19 @@ hint:
   ko: Corosync와 Pacemaker는 로그 설정을 서로 다른 파일에서 읽고, 그 파일은 노드마다 있습니다.
   en: Corosync and Pacemaker read their log settings from different files, and every node has its own.
 explanation:
-  ko: >-
-    Corosync의 로그는 corosync.conf의 logging 섹션에서, Pacemaker의 상세 로그는 /etc/sysconfig/pacemaker의
-    PCMK_logfile로 정합니다. 어느 파일도 저절로 복제되지 않습니다. /etc/logrotate.d에도 새 이름을 적어야 로그가 계속 순환됩니다.
+  ko: 이 파일은 저절로 복제되지 않습니다. /etc/logrotate.d에도 새 이름을 적어야 로그가 계속 순환됩니다.
   en: >-
-    Corosync's log is set in the logging section of corosync.conf, and Pacemaker's detail log by PCMK_logfile in
-    /etc/sysconfig/pacemaker. Neither file is copied to other nodes by itself. The new name also belongs in /etc/logrotate.d, so
-    that the log is still rotated.
+    That file isn't copied to other nodes by itself. The new name also belongs in /etc/logrotate.d, so that the log is still
+    rotated.
 source: corosync.conf(5), logfile; Pacemaker Explained, Local Options
 values:
   name: ['{{group}}', collected, ha]
 
 requirements:
   - id: corosync
+    explanation:
+      ko: Corosync의 로그는 corosync.conf의 logging 섹션에서 정합니다.
+      en: Corosync's log is set in the logging section of corosync.conf.
     mayChange: [logging.logfile, logging.logfile_priority, logging.timestamp]
     request:
       ko: 로그 수집기가 `/var/log/cluster/{{name}}.log` 파일을 읽습니다. 늦어도 다음 시작부터 모든 노드의 Corosync가 이 파일에 기록하게 하십시오.
@@ -47,6 +47,9 @@ requirements:
     mistake: a# sed -i 's|/corosync.log|/{{name}}.log|' /etc/corosync/corosync.conf
 
   - id: pacemaker
+    explanation:
+      ko: Pacemaker의 상세 로그는 /etc/sysconfig/pacemaker의 PCMK_logfile로 정합니다.
+      en: Pacemaker's detail log is set by PCMK_logfile in /etc/sysconfig/pacemaker.
     mayChange: [PCMK_logfile, PCMK_logfile_mode]
     request:
       ko: >-

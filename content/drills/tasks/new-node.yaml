@@ -9,12 +9,11 @@ hint:
   en: Adding a node brings it no fence device, packages, firewall rules or data.
 explanation:
   ko: >-
-    새 노드는 클러스터의 설정만 받습니다. 펜스 에이전트와 그 노드의 펜스 장치는 직접 준비해야 합니다. 서비스를 맡을 노드에는 소프트웨어와 데이터가, 맡지
-    않을 노드에는 금지 설정이 필요합니다. 합류한 노드는 바로 펜싱되거나 서비스를 받을 수 있으므로, 준비를 먼저 합니다.
+    새 노드는 클러스터의 설정만 받습니다. 펜스 에이전트와 그 노드의 펜스 장치는 직접 준비해야 합니다. 합류한 노드는 바로 펜싱되거나 서비스를
+    받을 수 있으므로, 준비를 먼저 합니다.
   en: >-
-    A new node gets only the cluster's configuration. It needs the fence agent, and a device that fences it. To run the service
-    it needs the software and the data. Otherwise the service must be kept off it. Prepare this first, because a node may be
-    fenced or given the service as soon as it joins.
+    A new node gets only the cluster's configuration. It needs the fence agent, and a device that fences it. Prepare all this
+    first, because a node may be fenced or given the service as soon as it joins.
 source: pcs(8), cluster node add; Pacemaker Explained, Configuring Fencing
 standalone: true
 machines: [spare]
@@ -69,6 +68,9 @@ prepare: |
 
 requirements:
   - id: full-member
+    explanation:
+      ko: 서비스를 맡을 노드에는 소프트웨어와 데이터가 필요합니다.
+      en: To run the service, a node needs the software and the data.
     request:
       ko: 이 노드도 같은 페이지로 {{service}}을 넘겨받을 수 있어야 합니다.
       en: It must be able to take over the {{service}}, with the same pages.
@@ -103,6 +105,9 @@ requirements:
       a# pcs cluster node add {{spare}} --enable --start --wait=90
 
   - id: vote-only
+    explanation:
+      ko: 투표만 하는 노드에는 서비스를 금지하는 설정이 필요합니다.
+      en: The service must be kept off a node that only votes.
     request:
       ko: 이 노드는 투표를 위한 것이므로, 클러스터가 여기서 {{service}}의 어떤 리소스도 시작하려고 해서는 안 됩니다.
       en: It is there for its vote, so the cluster must never try to start any part of the {{service}} on it.

@@ -9,12 +9,11 @@ hint:
   en: This export is a resource of the cluster, and not in /etc/exports.
 explanation:
   ko: >-
-    clientspec에 주소만 쓰면 머신 한 대를, /24를 붙이면 그 네트워크 전체를 뜻합니다. exportfs 리소스 하나에는 클라이언트 지정과 옵션이
-    한 벌 있습니다. 권한이 다른 클라이언트에는 리소스가 하나 더 필요합니다. 직접 실행한 exportfs의 효과는 재시작이나 페일오버 뒤에 사라집니다.
+    clientspec에 주소만 쓰면 머신 한 대를, /24를 붙이면 그 네트워크 전체를 뜻합니다. 직접 실행한 exportfs의 효과는 재시작이나
+    페일오버 뒤에 사라집니다.
   en: >-
-    In clientspec, an address alone means one machine, and with /24 its whole network. An exportfs resource has one set of
-    options for its clients, so clients with other rights need a second resource. What is exported by hand is lost in the next
-    restart or failover.
+    In clientspec, an address alone means one machine, and with /24 its whole network. What is exported by hand is lost in the
+    next restart or failover.
 source: ocf_heartbeat_exportfs(7)
 machines: [spare]
 setup: spare# dnf -y install nfs-utils
@@ -84,6 +83,9 @@ requirements:
     mistake: a# exportfs -o rw,no_root_squash,fsid=0 {{public}}.5:{{directory}}; exportfs -u {{public}}.0/24:{{directory}}
 
   - id: others-read
+    explanation:
+      ko: exportfs 리소스 하나에는 클라이언트 지정과 옵션이 한 벌 있습니다. 권한이 다른 클라이언트에는 리소스가 하나 더 필요합니다.
+      en: An exportfs resource has one set of options for its clients, so clients with other rights need a second resource.
     values: {access: [read], readers: ['{{public}}.0/(24|255.255.255.0)']}
     request:
       ko: "{{spare}} 등 그 네트워크의 다른 머신에는 읽기 전용으로 제공해야 합니다."

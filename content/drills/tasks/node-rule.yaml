@@ -8,12 +8,8 @@ hint:
   ko: 위치 제약 조건에는 노드 이름 대신 규칙을 쓸 수 있습니다. 속성이 없는 노드도 생각하십시오.
   en: A location constraint can have a rule in place of a node's name. Remember the nodes that lack the attribute.
 explanation:
-  ko: >-
-    규칙은 속성이 바뀔 때마다 다시 평가됩니다. 맞는 노드에 양수 점수를 주는 것은 선호일 뿐입니다. 다른 노드에서 실행되지 않게 하려면 맞지 않는 노드에
-    -INFINITY를 줍니다.
-  en: >-
-    A rule is evaluated again whenever the attribute changes. A positive score for matching nodes is only a preference. To keep a
-    resource off the others, give those -INFINITY.
+  ko: 규칙은 속성이 바뀔 때마다 다시 평가됩니다.
+  en: A rule is evaluated again whenever the attribute changes.
 source: Pacemaker Explained, Using Rules to Determine Resource Location
 values:
   app: [solver, renderer, analytics]
@@ -78,6 +74,9 @@ checks:
 
 requirements:
   - id: only
+    explanation:
+      ko: 맞는 노드에 양수 점수를 주는 것은 선호일 뿐입니다. 다른 노드에서 실행되지 않게 하려면 맞지 않는 노드에 -INFINITY를 줍니다.
+      en: A positive score for matching nodes is only a preference. To keep a resource off the others, give those -INFINITY.
     request:
       ko: 라이선스 조건이므로, 그런 노드가 없으면 실행되어서는 안 됩니다.
       en: Its licence demands this, so without such a node it must not run at all.
@@ -100,6 +99,9 @@ requirements:
     mistake: a# pcs constraint location {{app}} avoids {{a}} {{c}}
 
   - id: preferably
+    explanation:
+      ko: 맞는 노드에 양수 점수를 주는 것은 선호이므로, 다른 노드도 넘겨받을 수 있습니다.
+      en: A positive score for matching nodes is a preference, so the others can still take over.
     request:
       ko: 그런 노드가 없으면 느리더라도 다른 노드에서 실행되어야 합니다.
       en: Without such a node it must still run somewhere, however slowly.

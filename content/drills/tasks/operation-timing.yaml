@@ -8,16 +8,14 @@ hint:
   ko: 리소스의 설정에서 동작(operation)마다 interval과 timeout을 확인하십시오.
   en: Look at the interval and the timeout of each operation in the resource's configuration.
 explanation:
-  ko: >-
-    interval은 얼마나 자주 검사할지, timeout은 얼마나 기다릴지 정합니다. 동작에 직접 지정한 값이 기본값보다 우선하며, 이 값을 바꿔도 리소스는
-    재시작되지 않습니다. systemd 유닛에는 자체 타임아웃(TimeoutStopSec)도 있으며, 기본값은 90초입니다.
-  en: >-
-    The interval says how often the cluster looks, and the timeout how long it waits. A value on the operation overrides the
-    defaults. Changing either needs no restart. A systemd unit also has a limit of its own, TimeoutStopSec, which is 90 seconds
-    by default.
+  ko: 동작에 직접 지정한 값이 기본값보다 우선하며, 이 값을 바꿔도 리소스는 재시작되지 않습니다.
+  en: A value on the operation overrides the defaults. Changing it needs no restart.
 source: Pacemaker Explained, Operation Properties
 requirements:
   - id: notice-sooner
+    explanation:
+      ko: interval은 얼마나 자주 검사할지, timeout은 얼마나 기다릴지 정합니다.
+      en: The interval says how often the cluster looks, and the timeout how long it waits.
     values: {limit: [5, 8, 12]}
     mayChange: ['{{server}} op monitor']
     request:
@@ -51,6 +49,13 @@ requirements:
     mistake: a# pcs resource update {{server}} op monitor interval={{limit}}s; pcs resource restart {{server}}
 
   - id: slow-stop
+    explanation:
+      ko: >-
+        timeout은 클러스터가 얼마나 기다릴지 정합니다. systemd 유닛에는 자체 타임아웃(TimeoutStopSec)도 있으며, 기본값은
+        90초입니다.
+      en: >-
+        The timeout says how long the cluster waits. A systemd unit also has a limit of its own, TimeoutStopSec, which is 90 seconds
+        by default.
     values: {limit: [3, 4, 5]}
     mayChange: ['{{server}} op stop timeout']
     request:

@@ -8,12 +8,8 @@ hint:
   ko: 클러스터 전체, 노드 하나, 리소스 하나 가운데 필요한 만큼만 클러스터의 관리에서 빼십시오.
   en: You can take the whole cluster, a node or one resource out of normal operation. Take no more than is needed.
 explanation:
-  ko: >-
-    스탠바이 노드는 리소스를 내보내지만 투표는 계속합니다. 관리하지 않는 리소스는 그 자리에 남고, 중지되어도 복구되지 않습니다. 클러스터 전체의 유지보수
-    모드는 다른 서비스의 페일오버까지 막습니다.
-  en: >-
-    A node in standby gives up its resources but keeps its vote. An unmanaged resource stays where it is, and isn't recovered if
-    it stops. Maintenance mode for the whole cluster would also end the failover of everything else.
+  ko: 클러스터 전체의 유지보수 모드는 다른 서비스의 페일오버까지 막습니다.
+  en: Maintenance mode for the whole cluster would also end the failover of everything else.
 source: Pacemaker Explained, Standby Mode; pcs(8), resource unmanage
 standalone: true
 values:
@@ -22,6 +18,9 @@ setup: a# pcs resource create {{app}} ocf:pacemaker:Dummy; pcs constraint locati
 
 requirements:
   - id: empty-node
+    explanation:
+      ko: 스탠바이 노드는 리소스를 내보내지만 투표는 계속합니다.
+      en: A node in standby gives up its resources but keeps its vote.
     mayChange: ['{{c}} node standby', 'banned from {{c}}']
     request:
       ko: >-
@@ -50,6 +49,9 @@ requirements:
     mistake: a# pcs resource ban {{app}} {{c}}
 
   - id: hands-off
+    explanation:
+      ko: 관리하지 않는 리소스는 그 자리에 남고, 중지되어도 복구되지 않습니다.
+      en: An unmanaged resource stays where it is, and isn't recovered if it stops.
     request:
       ko: >-
         공급 업체가 `{{app}}` 애플리케이션을 업그레이드하면서 직접 중지하고 시작할 예정입니다. 지금은 실행 중인 채로 두되, 클러스터가 이것을 시작하거나

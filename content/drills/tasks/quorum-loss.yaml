@@ -8,12 +8,8 @@ hint:
   ko: 쿼럼이 없는 파티션의 동작은 클러스터 속성 하나가 정합니다.
   en: One cluster property says what a partition without quorum does.
 explanation:
-  ko: >-
-    no-quorum-policy가 stop이면 리소스를 중지하고, freeze이면 실행 중인 것만 유지합니다. ignore는 소수 파티션도 리소스를
-    시작하고 펜싱하게 하므로 스플릿 브레인을 부릅니다.
-  en: >-
-    With no-quorum-policy=stop a minority stops its resources, and with freeze it keeps only those that it has. ignore lets it
-    start resources and fence the majority, which invites a split brain.
+  ko: ignore는 소수 파티션도 리소스를 시작하고 펜싱하게 하므로 스플릿 브레인을 부릅니다.
+  en: ignore lets it start resources and fence the majority, which invites a split brain.
 source: Pacemaker Explained, Cluster Options
 touches: [quorum]
 mayChange: [property no-quorum-policy]
@@ -37,6 +33,9 @@ checks:
 
 requirements:
   - id: keep-running
+    explanation:
+      ko: no-quorum-policy가 freeze이면 소수 파티션은 실행 중인 리소스만 유지합니다.
+      en: With no-quorum-policy=freeze, a minority keeps only the resources that it has.
     values: {before: [stop, ignore]}
     setup: a# pcs property set no-quorum-policy={{before}}
     request:
@@ -54,6 +53,9 @@ requirements:
     mistake: a# pcs property set no-quorum-policy=ignore
 
   - id: let-go
+    explanation:
+      ko: no-quorum-policy가 stop이면 소수 파티션은 리소스를 중지합니다.
+      en: With no-quorum-policy=stop, a minority stops its resources.
     values: {before: [freeze, ignore]}
     setup: a# pcs property set no-quorum-policy={{before}}
     request:

@@ -7,11 +7,6 @@ title:
 hint:
   ko: 실행 중인 리소스가 새 리소스에 의존하게 되면 재시작됩니다. 의존하는 방향에 주의하십시오.
   en: A running resource restarts if it comes to depend on a new one. Mind which depends on which.
-explanation:
-  ko: 새 리소스를 그룹의 앞이나 중간에 넣으면 뒤의 멤버가 재시작됩니다. 그룹의 끝에 넣거나 새 주소를 종속된 쪽으로 하는 코로케이션을 쓰면 서비스는 영향을 받지 않습니다.
-  en: >-
-    Inserting a resource into a group restarts the members after it. At the group's end, or as the dependent side of a
-    colocation, the new address leaves the service alone.
 source: Pacemaker Explained, Groups and Mandatory Placement
 values:
   extra: ['{{public}}.111', '{{public}}.124', '{{public}}.137']
@@ -33,6 +28,13 @@ checks:
 
 requirements:
   - id: with-service
+    explanation:
+      ko: >-
+        새 리소스를 그룹의 앞이나 중간에 넣으면 뒤의 멤버가 재시작됩니다. 그룹의 끝에 넣거나 새 주소를 종속된 쪽으로 하는 코로케이션을 쓰면 서비스는
+        영향을 받지 않습니다.
+      en: >-
+        Inserting a resource into a group restarts the members after it. At the group's end, or as the dependent side of a
+        colocation, the new address leaves the service alone.
     request:
       ko: 협력사가 이 주소로 {{service}}에 접속하므로, 서비스가 실행되는 노드에만 있어야 합니다.
       en: A partner will reach the {{service}} through it, so it must only ever be on the node that runs the service.
@@ -54,6 +56,9 @@ requirements:
     mistake: a# pcs resource create ip2 IPaddr2 ip={{extra}} cidr_netmask=24 --group {{group}} --before {{server}}
 
   - id: away-from-service
+    explanation:
+      ko: 점수가 음수인 코로케이션은 종속된 쪽을 옮깁니다. 새 주소를 종속된 쪽으로 하면 서비스는 영향을 받지 않습니다.
+      en: A colocation with a negative score moves its dependent side. If that is the new address, the service is left alone.
     request:
       ko: 백업 트래픽용이므로, 노드가 하나만 남더라도 {{service}}과 같은 노드에 있어서는 안 됩니다. 그때는 서비스가 우선입니다.
       en: It carries backup traffic, so it must never share a node with the {{service}}. If only one node is left, the service comes first.

@@ -8,14 +8,10 @@ hint:
   ko: SBD는 클러스터를 다시 시작해야 동작하고, 그 뒤에 Pacemaker에도 SBD를 쓰도록 알려야 합니다.
   en: SBD starts only with a restart of the cluster. Pacemaker must then be told to rely on it.
 explanation:
-  ko: >-
-    SBD를 켜는 것만으로는 펜싱되지 않습니다. 디스크가 없으면 워치독 시간보다 긴 stonith-watchdog-timeout이, 디스크가 있으면 메시지를
-    쓰는 fence_sbd 장치가 필요합니다. SBD_DELAY_START는 리셋된 노드가 너무 일찍 돌아오는 것을 막습니다. 기존 장치는 SBD로 노드를
-    펜싱해 본 뒤에 삭제합니다.
+  ko: SBD_DELAY_START는 리셋된 노드가 너무 일찍 돌아오는 것을 막습니다. 기존 장치는 SBD로 노드를 펜싱해 본 뒤에 삭제합니다.
   en: >-
-    Enabling SBD isn't enough. Without a disk, Pacemaker needs a stonith-watchdog-timeout that is longer than the watchdog's.
-    With one, it needs a fence_sbd device to write the message. SBD_DELAY_START keeps a reset node from returning too early.
-    Delete the old devices only after SBD has fenced a node in a test.
+    SBD_DELAY_START keeps a reset node from returning too early. Delete the old devices only after SBD has fenced a node in a
+    test.
 source: sbd(8); pcs(8), stonith sbd enable; Pacemaker Explained, stonith-watchdog-timeout
 touches: [fence-devices, fenced-nodes, quorum, timing]
 disks: [vdb]
@@ -59,6 +55,9 @@ mistake: a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
 
 requirements:
   - id: watchdog-only
+    explanation:
+      ko: SBD를 켜는 것만으로는 펜싱되지 않습니다. 디스크가 없으면 워치독 시간보다 긴 stonith-watchdog-timeout이 필요합니다.
+      en: Enabling SBD isn't enough. Without a disk, Pacemaker needs a stonith-watchdog-timeout that is longer than the watchdog's.
     request:
       ko: 펜싱이 어떤 디스크에도 의존해서는 안 됩니다.
       en: Fencing must not depend on any disk.
@@ -86,6 +85,9 @@ requirements:
         a# for node in {{nodes}}; do pcs stonith delete fence-$node; done
 
   - id: shared-disk
+    explanation:
+      ko: SBD를 켜는 것만으로는 펜싱되지 않습니다. 디스크가 있으면 메시지를 쓰는 fence_sbd 장치가 필요합니다.
+      en: Enabling SBD isn't enough. With a disk, Pacemaker needs a fence_sbd device to write the message.
     values: {sbdDisk: [/dev/disk/by-id/virtio-sbd]}
     # A virtio disk has a stable name only if it has a serial number.
     setup: |

@@ -7,9 +7,6 @@ title:
 hint:
   ko: 클론의 인스턴스 수는 메타 속성으로, 위치는 제약 조건으로 정합니다.
   en: A meta attribute limits how many instances a clone has. Constraints limit where they run.
-explanation:
-  ko: 클론은 기본적으로 노드마다 하나씩 실행됩니다. clone-max는 개수만 제한하므로 남는 노드가 예비가 되고, 금지된 노드는 예비도 되지 못합니다.
-  en: By default a clone runs once on every node. clone-max limits only the number, so the remaining node is a spare. A banned node is not.
 source: Pacemaker Explained, Clone Options
 values:
   app: [collector, resolver, relay]
@@ -27,6 +24,9 @@ checks:
 
 requirements:
   - id: any-two
+    explanation:
+      ko: 클론은 기본적으로 노드마다 하나씩 실행됩니다. clone-max는 개수만 제한하므로 남는 노드가 예비가 됩니다.
+      en: By default a clone runs once on every node. clone-max limits only the number, so the remaining node is a spare.
     request:
       ko: 이 리소스를 정확히 두 노드에서 실행하고, 어느 노드가 빠져도 두 개를 유지하십시오.
       en: Run this resource on exactly two nodes, and keep it at two whichever node drops out.
@@ -46,6 +46,13 @@ requirements:
     mistake: a# pcs resource clone {{app}}
 
   - id: all-but-one
+    explanation:
+      ko: >-
+        클론은 기본적으로 노드마다 하나씩 실행됩니다. 금지된 노드에서는 다른 노드가 다운되어도 실행되지 않습니다. clone-max는 개수만
+        제한합니다.
+      en: >-
+        By default a clone runs once on every node. A ban keeps it off one node, even when another fails. clone-max limits only the
+        number.
     mayChange: ['{{app}} banned from {{c}}']
     request:
       ko: 이 리소스를 {{c}} 이외의 모든 노드에서 실행하십시오. {{c}}에서는 어떤 경우에도 실행되면 안 됩니다.

@@ -8,12 +8,8 @@ hint:
   ko: 포털마다 로그인한 뒤, multipath.conf에서 WWID에 별칭과 경로 그룹 정책을 지정합니다.
   en: Log in through each portal. multipath.conf can then give the WWID an alias and a policy for grouping its paths.
 explanation:
-  ko: >-
-    세션마다 디스크가 하나씩 생기고, multipathd가 WWID로 이들을 묶습니다. failover는 경로마다 그룹을 만들어 하나만 쓰고,
-    multibus는 모든 경로를 한 그룹으로 함께 씁니다. 설정은 노드마다 필요합니다.
-  en: >-
-    Each session gives a disk, and multipathd joins them by their WWID. failover puts each path into its own group and uses one.
-    multibus uses all in one group. Every node needs the configuration.
+  ko: 세션마다 디스크가 하나씩 생기고, multipathd가 WWID로 이들을 묶습니다. 설정은 노드마다 필요합니다.
+  en: Each session gives a disk, and multipathd joins them by their WWID. Every node needs the configuration.
 source: multipath.conf(5), alias and path_grouping_policy
 touches: [iscsi]
 machines: [store]
@@ -70,12 +66,18 @@ mistake: |
 
 requirements:
   - id: one-at-a-time
+    explanation:
+      ko: 그룹 정책 failover는 경로마다 그룹을 만들어 하나만 씁니다.
+      en: The grouping policy failover puts each path into its own group and uses one.
     values: {policy: [failover], groups: ['[2-9]']}
     request:
       ko: 한 번에 한 경로만 쓰고, 다른 경로는 예비로 둡니다.
       en: Only one path may carry I/O at a time, with the other in reserve.
 
   - id: both-at-once
+    explanation:
+      ko: 그룹 정책 multibus는 모든 경로를 한 그룹으로 함께 씁니다.
+      en: The grouping policy multibus uses all paths in one group.
     values: {policy: [multibus], groups: [1]}
     request:
       ko: 처리량을 위해 두 경로를 동시에 써야 합니다.

@@ -8,10 +8,8 @@ hint:
   ko: 클러스터는 Apache의 설정과 방화벽 규칙을 다른 노드에 복사하지 않습니다.
   en: The cluster copies neither Apache's configuration nor firewall rules to other nodes.
 explanation:
-  ko: 서비스를 넘겨받을 모든 노드에 Listen 설정과 영구 방화벽 규칙이 필요합니다. 출발지를 제한하려면 포트를 여는 대신 리치 규칙이나 별도의 존을 씁니다.
-  en: >-
-    Every node that may take over needs the Listen line and a permanent firewall rule. To admit one source only, use a rich rule
-    or a zone instead of opening the port.
+  ko: 서비스를 넘겨받을 모든 노드에 Listen 설정과 영구 방화벽 규칙이 필요합니다.
+  en: Every node that may take over needs the Listen line and a permanent firewall rule.
 source: firewalld.richlanguage(5)
 values:
   port: [81, 8008, 9000]
@@ -88,6 +86,9 @@ requirements:
     mistake: nodes# systemctl disable --now firewalld
 
   - id: for-one
+    explanation:
+      ko: 출발지를 제한하려면 포트를 여는 대신 리치 규칙이나 별도의 존을 씁니다.
+      en: To admit one source only, use a rich rule or a zone instead of opening the port.
     request:
       ko: 새 포트에서는 {{client}}({{public}}.5) 머신만 페이지를 받을 수 있어야 합니다.
       en: Only {{client}} ({{public}}.5) may get pages from the new port.

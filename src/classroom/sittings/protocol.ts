@@ -91,16 +91,20 @@ export interface SittingWork {
   readonly paper: Paper;
   /** Draws the student's tasks, drill or values, in place of their name. It is 0 with a sealed paper, which is drawn already. */
   readonly seed: number;
+  /** The release that drew the paper. */
+  readonly release?: string;
   /** The server doesn't read them. */
   readonly entries: readonly unknown[];
 }
 
-/** What the instructor gets to print a student's paper. Drawn papers are drawn already. */
+/** What the instructor gets to print a student's paper. Drawn papers are drawn already, and have their solutions. */
 export interface SatPaper {
   readonly paper: Paper;
   /** Gives the student's values. */
   readonly seed: number;
-  readonly startedAt: number;
+  readonly sitting: SittingState;
+  /** Its deadline then says nothing about the time that it had. */
+  readonly isReopened: boolean;
 }
 
 const originSchema = z.object({ parent: requestId, inherited: whole });

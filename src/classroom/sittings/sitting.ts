@@ -35,6 +35,8 @@ export const sittingSchema = z.object({
   seed: whole,
   /** Its pages get the sealed edition. Those of a sitting that began in 1.2.0 draw the paper themselves. */
   isSealed: z.optional(z.boolean()),
+  /** The server's, when it began. Sittings up to 1.4.0 have none. */
+  release: z.optional(shortText),
   startedAt: whole,
   deadline: whole,
   /** Its deadline no longer follows from the exam's settings. */

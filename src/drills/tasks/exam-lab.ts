@@ -75,7 +75,7 @@ export function examLab(exam: Exam, id: string, isForClass = false): LabFiles {
       goals: [...tasks.flatMap((task) => goalsOfTask(task, true)), repair, keep],
       ...(exempt.size > 0 && { exempt: [...exempt] }),
     },
-    text: paperOf(exam),
+    text: paperOf(exam, isForClass),
     key: { tasks: answers, fault },
     fault: [cause.setup, cause.change].flatMap((script) => stepsOf(script ?? '', site)),
   });

@@ -6,7 +6,7 @@ import { LabError, problemIn } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
 import { studentEdition } from '../../lab/format/student-edition';
 import { DrillError } from '../drill';
-import { SET_FILE } from '../lab-files';
+import { SET_FILE, TASK_KEY } from '../lab-files';
 import { EXAM_MINUTES, type ExamPlan, TASK_EDITION, TASK_SKILLS } from './code';
 import { drawExam } from './draw-exam';
 import { examLab } from './exam-lab';
@@ -34,9 +34,15 @@ export const parseExamSet = (value: unknown): ExamSet | null => z.safeParse(setS
 export const readExamSet = (files: LabFiles): ExamSet | null =>
   parseExamSet(recover(SyntaxError, null, () => JSON.parse(files[SET_FILE] ?? '')));
 
-function paperOf(set: ExamSet, id: string, studentSeed = 0): LabFiles {
-  const library = withOwnKinds(builtInKinds(set.edition), set.kinds ?? {});
-  return examLab(drawExam(library, set, studentSeed), id, true);
+const drawFor = (set: ExamSet, studentSeed: number) =>
+  drawExam(withOwnKinds(builtInKinds(set.edition), set.kinds ?? {}), set, studentSeed);
+
+const paperOf = (set: ExamSet, id: string, studentSeed = 0): LabFiles => examLab(drawFor(set, studentSeed), id, true);
+
+/** The key with the commands that a student's paper leaves out. No file unless it is a drawn exam. */
+export function instructorKeyOf(files: LabFiles, studentSeed: number): LabFiles {
+  const set = readExamSet(files);
+  return set ? { [TASK_KEY]: examLab(drawFor(set, studentSeed), 'key')[TASK_KEY] as string } : {};
 }
 
 /** Throws DrillError or LabError. */

@@ -20,6 +20,7 @@ const part = {
   ...allowance.shape,
   values: z.optional(z.record(z.string(), list(word, 1))),
   request: z.optional(translated),
+  explanation: z.optional(translated),
   setup: z.optional(text),
   checks: z.optional(list(taskCheck, 1)),
   /** The condition that the change is in effect. With it, the service must not be interrupted. */
@@ -53,7 +54,6 @@ export const kindSchema = z.strictObject({
   disks: z.optional(list(z.string().check(z.regex(/^vd[b-z]$/)))),
   title: translated,
   hint: translated,
-  explanation: translated,
   /** The documentation that the first solution follows. */
   source: z.optional(text),
   ...part,

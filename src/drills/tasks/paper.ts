@@ -25,12 +25,19 @@ const SCORING = {
   en: `A task can earn partial points once its main part works, and keeps its points even if you don't repair the cluster. If you break a rule, you can't pass, and the highest score is ${POINTS} points lower.`,
 };
 
-export function paperOf({ tasks, minutes }: Exam): Translated {
+/** A class's paper leaves the time to the page, since the instructor may change it. */
+export function paperOf({ tasks, minutes }: Exam, isForClass: boolean): Translated {
+  const limit = isForClass
+    ? { ko: '', en: '' }
+    : {
+        ko: `제한 시간은 시험을 시작한 때부터 **${minutes}분**입니다. `,
+        en: `The time limit is **${minutes} minutes** from when you begin. `,
+      };
   const heading = (at: number, title: Translated) => inBoth((language) => `## ${at + 1}. ${title[language]}`);
   const count = tasks.length + 1;
   const lead = {
-    ko: `# ${TITLE.ko}\n\n제한 시간은 시험을 시작한 때부터 **${minutes}분**입니다. 과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. ${SCORING.ko} 다시 응시하면 그 사실이 결과에 기록됩니다.`,
-    en: `# ${TITLE.en}\n\nThe time limit is **${minutes} minutes** from when you begin. Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${SCORING.en} If you sit this exam again, your result says so.`,
+    ko: `# ${TITLE.ko}\n\n${limit.ko}과제는 ${count}개, 배점은 각 ${POINTS}점이고 **${PASS_MARK}%** 이상이면 합격입니다. 힌트는 없으며, 매뉴얼 페이지는 볼 수 있습니다. 시스템 정보와 규칙은 맨 끝에 있습니다. ${SCORING.ko} 다시 응시하면 그 사실이 결과에 기록됩니다.`,
+    en: `# ${TITLE.en}\n\n${limit.en}Each of the ${count} tasks is worth ${POINTS} points, and **${PASS_MARK}%** passes. There are no hints. Manual pages are available. The system and the rules are described at the end. ${SCORING.en} If you sit this exam again, your result says so.`,
   };
 
   return paragraphs(

@@ -11,7 +11,7 @@ import { kindIdOf } from './library';
 import { KINDS } from './mistakes';
 import { allOf, drawTask, siteOfTask, type Task } from './task';
 
-const REQUIRED = ['request', 'checks', 'solutions', 'mistake'] as const;
+const REQUIRED = ['request', 'explanation', 'checks', 'solutions', 'mistake'] as const;
 const SCRIPTS: readonly PropertyKey[] = ['setup', 'prepare', 'solutions', 'mistake', 'after'];
 
 /** Reads a kind's file. Throws LabError. */

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import type { LabFiles } from '../../lab/format/files';
 import type { LabFile, TopologyFile } from '../../lab/format/schema';
-import type { Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import { runningBaseOf } from '../history';
 import { DRAWN_FORMAT, TASK_KEY } from '../lab-files';
 import { type Step, scriptOf, stepsOf } from '../steps';
@@ -56,7 +56,7 @@ function asShown(solution: readonly Step[]): Step[] {
 }
 
 export function answerOf(task: Task): TaskKey['tasks'][number] {
-  const { id, skill, title, hint, explanation, source, isOwn = false } = task.kind;
+  const { id, skill, title, hint, source, isOwn = false } = task.kind;
   const [solution = []] = solutionsOf(task);
 
   return {
@@ -66,7 +66,8 @@ export function answerOf(task: Task): TaskKey['tasks'][number] {
     skill,
     title,
     hint: textOf(task, hint),
-    explanation: textOf(task, explanation),
+    // What sets this task apart comes before what its kind has in common.
+    explanation: textOf(task, joined(...allOf(task, 'explanation').toReversed())),
     source,
     solution: asShown(solution),
   };

@@ -11,11 +11,12 @@ import { inBoth } from '../../text/translated';
 /** What a drawn paper's tasks were about, and the fault that was planted in it or in a drill. */
 function answersIn(files: LabFiles) {
   const { tasks = [], fault } = readTaskKey(files) ?? {};
-  const planted = fault ? [fault] : (readAnswerKey(files)?.causes ?? []);
+  const causes = readAnswerKey(files)?.causes.map((cause) => ({ ...cause, solution: cause.cure })) ?? [];
+  const planted = fault ? [fault] : causes;
 
   return [
-    ...tasks.map(({ title, explanation }) => ({ title, explanation, isFault: false })),
-    ...planted.map(({ title, explanation }) => ({ title, explanation, isFault: true })),
+    ...tasks.map(({ title, explanation, solution }) => ({ title, explanation, solution, isFault: false })),
+    ...planted.map(({ title, explanation, solution }) => ({ title, explanation, solution, isFault: true })),
   ];
 }
 

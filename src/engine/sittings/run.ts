@@ -31,18 +31,22 @@ export interface SittingInput {
   readonly seed: number;
   /** The course's. */
   readonly tools?: ToolSetName;
+  /** The server's, when the sitting began. */
+  readonly release?: string;
   readonly entries: readonly unknown[];
 }
 
-/** The release in which a journal began. */
-export function firstReleaseOf(entries: readonly unknown[]): string {
+/** The release in which a sitting began. A student could write any into the journal, so the server's record comes first. */
+export function firstReleaseOf({ release, entries }: Pick<SittingInput, 'release' | 'entries'>): string {
+  if (release) return release;
+
   const log = logOf(entries);
   return log ? releaseOf(branchesOf(log)[0]) : RELEASE;
 }
 
 /** The student's own paper of the exam `files`. Throws LabError. */
-export const sittingPaper = ({ seed, entries }: Pick<SittingInput, 'seed' | 'entries'>, files: LabFiles) =>
-  paperBegunIn(firstReleaseOf(entries), files, seed);
+export const sittingPaper = (sitting: Omit<SittingInput, 'id'>, files: LabFiles) =>
+  paperBegunIn(firstReleaseOf(sitting), files, sitting.seed);
 
 /** `paper` is the student's own. Throws LabError. */
 export function sittingStart(sitting: SittingInput, paper: LabFiles): Start {

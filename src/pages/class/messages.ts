@@ -82,7 +82,15 @@ const en = {
   example: 'Names and addresses differ for each student. Use the ones on your screen.',
   exampleDraw: 'Don’t hand this out. Each student gets a draw of their own, which this example may give away.',
   solution: 'Solution',
+  noSolution: 'The class has no solution for this version of the lab.',
   plantedFault: 'The planted fault',
+  sat: {
+    began: (time: string) => `It began at ${time}.`,
+    reopened: (time: string) => `This sitting was reopened, with time until ${time}.`,
+    student: (time: string) => `The student finished at ${time}.`,
+    deadline: (time: string) => `The time ran out at ${time}.`,
+    instructor: (time: string) => `It was collected at ${time}.`,
+  },
 };
 
 const ko: typeof en = {
@@ -166,7 +174,15 @@ const ko: typeof en = {
   example: '이름과 주소는 학생마다 다릅니다. 자기 화면에 나온 값을 쓰십시오.',
   exampleDraw: '배포하지 마십시오. 할 일은 학생마다 다르지만, 이 예시로 내용이 미리 드러날 수 있습니다.',
   solution: '풀이',
+  noSolution: '이 버전의 실습에는 수업에 보관된 풀이가 없습니다.',
   plantedFault: '심어 둔 장애',
+  sat: {
+    began: (time) => `${time}에 시작했습니다.`,
+    reopened: (time) => `이 응시는 다시 열렸으며, ${time}까지 시간이 주어졌습니다.`,
+    student: (time) => `학생이 ${time}에 끝냈습니다.`,
+    deadline: (time) => `${time}에 시간이 끝났습니다.`,
+    instructor: (time) => `${time}에 강사가 걷었습니다.`,
+  },
 };
 
 export const classMessages: Catalog<typeof en> = { en, ko };

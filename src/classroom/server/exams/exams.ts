@@ -99,7 +99,7 @@ export class Exams {
     if (!this.#mayReview(sitting.lab, sitting.student)) throw new ClassError('not-released');
 
     const work = this.#store.sittings.work(sitting);
-    return { ...work, paper: await paperForReview({ ...work, begunIn: firstReleaseOf(work.entries) }) };
+    return { ...work, paper: await paperForReview({ ...work, begunIn: firstReleaseOf(work) }) };
   }
 
   /** Settings decide which labs are exams, and so which of them the course shows. */

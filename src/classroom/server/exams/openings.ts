@@ -1,4 +1,5 @@
 import { firstReleaseOf } from '../../../engine/sittings/run';
+import { RELEASE } from '../../../kernel/release';
 import type { LabFiles } from '../../../lab/format/files';
 import { invitedKey, ROSTER } from '../../gradebook/entries';
 import { ClassError, type Member } from '../../live/protocol';
@@ -56,7 +57,7 @@ export class Openings {
         : this.#begin(member, opening, exam, now);
       if (endOf(sitting, now)) throw new ClassError('ended');
 
-      const order = { paper, seed: sitting.seed, begunIn: known && firstReleaseOf(sittings.work(known).entries) };
+      const order = { paper, seed: sitting.seed, begunIn: known && firstReleaseOf(sittings.work(known)) };
       const files = sitting.isSealed ? this.#pool.get(order) : undefined;
       if (sitting.isSealed && !files) {
         await this.#pool.waitFor(order, giveUpAt - performance.now());
@@ -98,6 +99,7 @@ export class Openings {
       paper: paperDigest(exam.paper),
       seed: order.seed,
       isSealed: true,
+      release: RELEASE,
       startedAt: now,
       deadline: deadlineOf({ startedAt: now, number }, rules, exam.ownMinutes),
       branches: [],

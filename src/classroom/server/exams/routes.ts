@@ -1,4 +1,5 @@
 import { Hono } from 'hono';
+import { firstReleaseOf } from '../../../engine/sittings/run';
 import { ClassError, LIMITS, type Member } from '../../live/protocol';
 import { changeSchema } from '../../sittings/changes';
 import { inputSchema, openingSchema, type SatPaper } from '../../sittings/protocol';
@@ -8,7 +9,7 @@ import { numberIn, parse } from '../requests';
 import type { ClassStore } from '../store';
 import { archiveOf } from './archive';
 import type { Exams } from './exams';
-import { paperForReview } from './papers/draw-paper';
+import { paperForInstructor } from './papers/draw-paper';
 
 interface Services {
   readonly store: ClassStore;
@@ -52,9 +53,10 @@ export function instructorExamRoutes({ store, exams, allowances }: Services) {
     })
     .get('/sittings/:id/paper', async (context) => {
       const sitting = store.sittings.get(context.req.param('id'));
-      const { seed, startedAt } = sitting;
-      const paper = await paperForReview({ paper: store.sittings.paperOf(sitting), seed });
-      return context.json({ paper, seed, startedAt } satisfies SatPaper);
+      const { seed, isReopened = false } = sitting;
+      const work = store.sittings.work(sitting);
+      const paper = await paperForInstructor({ ...work, begunIn: firstReleaseOf(work) });
+      return context.json({ paper, seed, sitting: work.sitting, isReopened } satisfies SatPaper);
     })
     .get('/sittings/:id/input', (context) => {
       const version = { branch: context.req.query('branch') ?? '', length: numberIn(context, 'length') };

@@ -11,11 +11,11 @@ export const runningSitting = (sittings: SittingStore, student: string): Sitting
 
 /** The code that opens a copy of it. Rejects with ClassError. */
 export async function clusterOf(sittings: SittingStore, sitting: Sitting, builtIn?: BuiltInLabs): Promise<string> {
-  const { paper, seed, entries } = sittings.work(sitting);
+  const { paper, seed, release, entries } = sittings.work(sitting);
   const lab = paper.files ?? (await (paper.code ? linkedLab(paper.code) : builtIn?.files(paper.id)));
 
   const { sittingLecture } = await import('../../../engine/sittings/lecture');
-  const code = lab && (await sittingLecture({ id: sitting.id, seed, tools: paper.tools, entries }, lab));
+  const code = lab && (await sittingLecture({ id: sitting.id, seed, release, tools: paper.tools, entries }, lab));
   if (!code) throw new ClassError('missing');
   return code;
 }

@@ -183,6 +183,7 @@ export class SittingStore {
   work(sitting: Sitting, version = countedVersion(sitting)): SittingWork {
     const now = this.now();
     const entries = this.entries(sitting, version);
-    return { now, sitting: stateOf(sitting, now), paper: this.paperOf(sitting), seed: sitting.seed, entries };
+    const { seed, release } = sitting;
+    return { now, sitting: stateOf(sitting, now), paper: this.paperOf(sitting), seed, release, entries };
   }
 }

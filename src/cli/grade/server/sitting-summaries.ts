@@ -23,14 +23,14 @@ export async function changedSummaries(source: ClassSource, entries: Entries): P
 /** Makes a result of an ended sitting's input, which is then graded like any other. Without `text`, the summary says why not. */
 export async function resultOfSitting(
   summary: SittingSummary,
-  { paper, seed, entries }: SittingWork,
+  { paper, seed, release, entries }: SittingWork,
   catalogue: Catalogue,
 ): Promise<{ entry: [string, string]; text?: string }> {
   const { id, name, student, endedAt = 0 } = summary;
   try {
     const lab = await labOf(paper.id, paper);
     const files = typeof lab === 'string' ? await catalogue.files(lab) : lab;
-    const result = await sittingResult({ id, seed, tools: paper.tools, entries, endedAt }, files, {
+    const result = await sittingResult({ id, seed, release, tools: paper.tools, entries, endedAt }, files, {
       name,
       sender: student,
     });

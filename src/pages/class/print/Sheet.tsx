@@ -1,3 +1,4 @@
+import type { SatPaper } from '../../../classroom/sittings/protocol';
 import type { SheetFacts } from '../../../engine/class/sheet';
 import { versionsText } from '../../../kernel/tool-set';
 import type { ToolSetName } from '../../../world/tool-set';
@@ -6,6 +7,7 @@ import { useSettings } from '../../shared/state/settings';
 import { GoalText } from '../../shared/ui/GoalText';
 import { classMessages } from '../messages';
 import { PaperText } from './PaperText';
+import { SittingTime } from './SittingTime';
 
 interface Props {
   readonly sheet: SheetFacts;
@@ -13,14 +15,14 @@ interface Props {
   readonly withKey: boolean;
   /** The tool set that students are to use, if the lab or the instructor has named one. */
   readonly tools?: ToolSetName;
-  /** When it was sat, in ms since 1970. */
-  readonly date?: number;
+  readonly sat?: SatPaper;
 }
 
 /** A lab on paper. */
-export function Sheet({ sheet, withKey, tools, date }: Props) {
+export function Sheet({ sheet, withKey, tools, sat }: Props) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
+  const hasSolution = sheet.solutions.length > 0 || sheet.answers.some(({ solution }) => solution.length > 0);
   return (
     <article className="paper prose">
       <header>
@@ -32,11 +34,11 @@ export function Sheet({ sheet, withKey, tools, date }: Props) {
           {words.columns.name}: {sheet.name}
         </span>
         <span>
-          {words.date}: {date !== undefined && new Date(date).toLocaleDateString(language)}
+          {words.date}: {sat && new Date(sat.sitting.startedAt).toLocaleDateString(language)}
         </span>
       </header>
       {tools && <p>{`${words.columns.tools}: ${versionsText(tools)}`}</p>}
-      {sheet.minutes !== null && <p>{words.minutes(sheet.minutes)}</p>}
+      {sat ? <SittingTime {...sat} /> : sheet.minutes !== null && <p>{words.minutes(sheet.minutes)}</p>}
       {sheet.isExample && <p>{words.example}</p>}
       {sheet.isExampleDraw && <p>{words.exampleDraw}</p>}
       <PaperText text={sheet.text[language]} withKey={withKey} />
@@ -65,13 +67,14 @@ export function Sheet({ sheet, withKey, tools, date }: Props) {
         ))}
       </ol>
       {withKey &&
-        sheet.answers.map(({ title, explanation, isFault }) => (
+        sheet.answers.map(({ title, explanation, solution, isFault }) => (
           <section key={title.en}>
             <h2>
               {isFault && `${words.plantedFault}: `}
               <GoalText text={title[language]} />
             </h2>
             <PaperText text={explanation[language]} withKey />
+            {sheet.solutions.length === 0 && solution.length > 0 && <Commands steps={solution} />}
           </section>
         ))}
       {withKey &&
@@ -80,14 +83,21 @@ export function Sheet({ sheet, withKey, tools, date }: Props) {
             <h2>
               {words.solution} ({file})
             </h2>
-            <pre>
-              {steps.map(
-                ({ machine, user, command }) =>
-                  `${user === 'root' ? `${machine}#` : `${user}@${machine}$`} ${command}\n`,
-              )}
-            </pre>
+            <Commands steps={steps} />
           </section>
         ))}
+      {withKey && !hasSolution && <p>{words.noSolution}</p>}
     </article>
+  );
+}
+
+function Commands({ steps }: { steps: readonly { machine: string; user?: string; command: string }[] }) {
+  return (
+    <pre>
+      {steps.map(
+        ({ machine, user = 'root', command }) =>
+          `${user === 'root' ? `${machine}#` : `${user}@${machine}$`} ${command}\n`,
+      )}
+    </pre>
   );
 }

@@ -2,8 +2,14 @@ import { readdirSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ROSTER } from '../../../../src/classroom/gradebook/entries';
+import { paperForReview } from '../../../../src/classroom/server/exams/papers/draw-paper';
 import { PaperCache } from '../../../../src/classroom/server/exams/papers/paper-cache';
 import { newExamKeys, secretExam } from '../../../../src/classroom/sittings/new-exam';
+import type { Paper } from '../../../../src/classroom/sittings/protocol';
+import { sheetOf } from '../../../../src/engine/class/sheet';
+import { firstReleaseOf } from '../../../../src/engine/sittings/run';
+import { RELEASE } from '../../../../src/kernel/release';
+import { readLab } from '../../../../src/lab/format/read-lab';
 import { temporaryFile } from '../../../cases/quorate';
 import { EXAM, EXAM_MINUTES, handOutExam, MINUTE } from './exam-class';
 import { examClass } from './served-exam';
@@ -60,6 +66,39 @@ test('a copy of a secret exam deals other papers, and a class goes on with its s
   const classes = [await seedsInNewClass(), await seedsInNewClass(), await seedsInNewClass()];
   expect(new Set(classes.map(([first]) => first)).size).toBeGreaterThan(1);
   for (const seeds of classes) expect(Math.max(...seeds) - Math.min(...seeds)).toBe(1);
+});
+
+test('the instructor’s key has the paper’s commands and the sitting’s time, and the student’s review has none', async () => {
+  const { network, enrol } = await examClass();
+  network.drawPaper = async () => ({});
+  await handOutExam(network.instructor, secretExam({ ...newExamKeys(), id: EXAM }, { minutes: 30, skills: [] }));
+  const { sitting } = (await enrol('Student A').sit()).work;
+  const { sittings } = network.store;
+  const stored = { ...sittings.get(sitting.id), deadline: sitting.startedAt + 7 * MINUTE };
+  sittings.save([stored]);
+
+  const sat = await network.instructor.sittingPaper(sitting.id);
+  const reviewed = await paperForReview(sittings.work(stored));
+  const answersOf = ({ files = {} }: Paper) => sheetOf(readLab(null, files), 'Student A').answers;
+  const titlesOf = (paper: Paper) => answersOf(paper).map(({ title }) => title.en);
+
+  expect(sat.sitting.deadline - sat.sitting.startedAt).toBe(7 * MINUTE);
+  expect(sat.paper.files?.['en.md']).not.toContain('30 minutes');
+  expect(titlesOf(sat.paper)).toEqual(titlesOf(reviewed));
+  expect(answersOf(sat.paper).at(-1)?.isFault).toBe(true);
+  expect(answersOf(sat.paper).filter(({ solution }) => solution.length === 0)).toEqual([]);
+  expect(answersOf(reviewed).flatMap(({ solution }) => solution)).toEqual([]);
+});
+
+test('a journal that names an earlier release doesn’t get that release’s paper', async () => {
+  const { network, enrol } = await examClass();
+  const { sittings } = network.store;
+  const work = sittings.work(sittings.get((await enrol('Student A').sit()).work.sitting.id));
+  const begins = { root: { start: {} }, release: '1.2.0' };
+  const entries = [{ branch: 0, begins, kept: 0, input: [], end: { time: 0 } }];
+
+  expect(firstReleaseOf({ entries })).toBe('1.2.0');
+  expect(firstReleaseOf({ ...work, entries })).toBe(RELEASE);
 });
 
 test('one paper that fails is skipped, and an exam that can’t be set up says why and uses no sitting', async () => {

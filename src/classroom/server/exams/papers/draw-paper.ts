@@ -41,3 +41,13 @@ export async function paperForReview({ paper, seed, begunIn = RELEASE }: PaperOr
   const { withTitle } = await import('../../../sittings/new-exam');
   return { ...paper, files: withTitle(own, readLab(null, files).title) };
 }
+
+/** Unlike a review, it has the commands that solve a drawn paper. Throws LabError. */
+export async function paperForInstructor(order: PaperOrder): Promise<Paper> {
+  const paper = await paperForReview(order);
+  const set = order.paper.code ? await linkedLab(order.paper.code) : order.paper.files;
+  if (!set) return paper;
+
+  const { instructorKeyOf } = await import('../../../../drills/tasks/exam-set');
+  return { ...paper, files: { ...paper.files, ...instructorKeyOf(set, order.seed) } };
+}
