@@ -147,7 +147,7 @@ check proves each requirement of each named kind, or of every kind, on each of i
   --kind ID       the kind of the task
   --skill NAMES   skills as list prints them, separated by commas
   --exam          new writes a lab that draws an exam for each student; check proves drawn exams
-  --minutes N     the length of the exam, from 30 to 180 (default 60)
+  --minutes N     the length of the exam, from 20 to 180 (default 60)
   --kinds DIR     adds the kinds in this folder's .yaml files
   --edition N     draws as the links of that edition do (default: the latest)
   --count N       proves each with so many seeds, from --seed on

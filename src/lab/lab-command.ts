@@ -37,6 +37,8 @@ export interface LabHost {
   /** Of a running exam, in ms. A replay has no real clock. */
   readonly realTimeLeft?: number;
   readonly withheld?: Withheld;
+  /** The background jobs, and without a `command` the changes in crm, that a finish would leave out. */
+  pendingWork?(): readonly { readonly machine: string; readonly command?: string }[];
   /** Resolves once `open` is known. */
   loaded?(): Promise<void>;
   grade(): Promise<readonly Verdict[]>;
@@ -48,8 +50,8 @@ export interface LabHost {
 
 const messages = {
   usage: {
-    ko: '사용법: lab list | lab start 실습 | lab grade | lab hint [목표] | lab answer 목표 답 | lab finish | lab reset\n',
-    en: 'Usage: lab list | lab start LAB | lab grade | lab hint [GOAL] | lab answer GOAL TEXT | lab finish | lab reset\n',
+    ko: '사용법: lab list | lab start 실습 | lab grade | lab hint [목표] | lab answer 목표 답 | lab finish [--force] | lab reset\n',
+    en: 'Usage: lab list | lab start LAB | lab grade | lab hint [GOAL] | lab answer GOAL TEXT | lab finish [--force] | lab reset\n',
   },
   noLab: {
     ko: 'lab: 열린 실습이 없습니다. lab list와 lab start를 씁니다.\n',
@@ -88,6 +90,16 @@ const messages = {
   gradedLive: {
     ko: 'lab: 이 실습은 작업하는 동안 채점됩니다. lab grade를 실행하십시오.\n',
     en: 'lab: this lab is graded as you work; see lab grade\n',
+  },
+  pending: {
+    ko: 'lab: 끝내지 않았습니다. 다음은 채점에 포함되지 않습니다.\n',
+    en: 'lab: not finished, because grading would leave out:\n',
+  },
+  job: { ko: '백그라운드 작업 중 남은 부분:', en: 'the rest of the background job' },
+  uncommitted: { ko: 'crm에서 commit하지 않은 변경 사항', en: 'changes in crm that are not committed' },
+  force: {
+    ko: '그래도 끝내려면 lab finish --force를 실행하십시오.\n',
+    en: 'To finish anyway, run: lab finish --force\n',
   },
   recorded: { ko: '답을 기록했습니다.\n', en: 'Your answer was recorded.\n' },
   passed: { ko: '합격', en: 'Passed' },
@@ -138,7 +150,7 @@ export function labProgram(host: LabHost): Program {
       case 'grade':
         return host.open ? grade(process, host) : fail(process, messages.noLab[language], 1);
       case 'finish':
-        return host.open ? finish(process, host) : fail(process, messages.noLab[language], 1);
+        return host.open ? finish(process, host, operand === '--force') : fail(process, messages.noLab[language], 1);
       case 'hint':
         return host.open ? hint(process, host, operand) : fail(process, messages.noLab[language], 1);
       case 'answer':
@@ -227,10 +239,21 @@ async function grade(process: Process, host: LabHost): Promise<number> {
   return verdicts.every(({ verdict }) => verdict === 'met') ? 0 : 1;
 }
 
-async function finish(process: Process, host: LabHost): Promise<number> {
+async function finish(process: Process, host: LabHost, isForced: boolean): Promise<number> {
   const hasFinish = displayOf(host, process.world).gradeAfterRestart || sittingOf(process.world.lab?.id);
   if (!hasFinish) return fail(process, messages.gradedLive[host.language], 1);
   if (host.withheld) return refuse(process, host, host.withheld);
+
+  const pending = isForced || process.world.lab?.handedIn ? [] : (host.pendingWork?.() ?? []);
+  if (pending.length > 0) {
+    const { language } = host;
+    const lines = pending.map(
+      ({ machine, command }) =>
+        `    ${machine}: ${command ? `${messages.job[language]} ${command}` : messages.uncommitted[language]}\n`,
+    );
+    return fail(process, messages.pending[language] + lines.join('') + messages.force[language], 1);
+  }
+
   process.transact(finishWork);
   return grade(process, host);
 }

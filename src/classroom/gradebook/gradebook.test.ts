@@ -76,7 +76,7 @@ test('a comment survives a roster, and stays text in the CSV', () => {
   const results = [result('Kim', 'x', 'b', 5)];
   const comment: Entry = [commentKey(book(results).rows[0]?.student[0].key ?? ''), '=1+1'];
   expect(gradebookCsv(book(results, roster('Kim'), comment), 'en').split('\r\n')[1]).toBe(
-    `"Kim","'000",,1,5,,,,5,5,"Complete",,"'=1+1"`,
+    `"Kim","000",,1,5,,,,5,5,"Complete",,"'=1+1"`,
   );
 });
 
@@ -250,8 +250,8 @@ test('a result that awaits its replay empties the cell and the totals, and the r
 });
 
 test.each([
-  ['unread', '"Kim","\'000",,,,,,,,,,"Not all results had been read'],
-  ['offline', '"Kim","\'000",,0,0,,,,,,,"The class server didn’t answer'],
+  ['unread', '"Kim","000",,,,,,,,,,"Not all results had been read'],
+  ['offline', '"Kim","000",,0,0,,,,,,,"The class server didn’t answer'],
 ] as const)('an export with the gap %s says so in every row', (gap, line) => {
   const csv = gradebookCsv(gradebookOf([], new Map([roster('Kim')]), course, [], { gap }), 'en');
   expect(csv).toContain(line);

@@ -205,7 +205,7 @@ export function gradebookCsv({ columns, rows }: Gradebook, language: Language): 
       });
       return [
         name,
-        listed?.id,
+        { id: listed?.id },
         listed?.email,
         row.completed ?? '',
         row.points ?? '',

@@ -29,4 +29,7 @@ export function overrideList({ columns, rows }: Gradebook, language: Language, e
 }
 
 export const overridesCsv = (gradebook: Gradebook, language: Language): string =>
-  csvText([gradebookMessages[language].changeColumns, ...overrideList(gradebook, language)]);
+  csvText([
+    gradebookMessages[language].changeColumns,
+    ...overrideList(gradebook, language).map(([at, name, id, ...others]) => [at, name, { id: String(id) }, ...others]),
+  ]);

@@ -63,8 +63,11 @@ export function csvOf(
   return csvText([head, ...lines]);
 }
 
+/** A student's ID is written as it is, since other programs look it up. */
+type Cell = string | number | Date | undefined | { readonly id: string | undefined };
+
 /** Starts with a byte order mark, so that Excel reads UTF-8. */
-export function csvText(rows: readonly (readonly (string | number | Date | undefined)[])[]): string {
+export function csvText(rows: readonly (readonly Cell[])[]): string {
   return `\ufeff${rows.map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
 }
 
@@ -74,11 +77,20 @@ function timeText(date: Date): string {
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace('T', ' ');
 }
 
-/** What a spreadsheet would run as a formula, or change as a number or a date, unless an apostrophe stands before it. */
-const NOT_TEXT = /^\s*[=+\-@＝＋－＠]|^[\t\r]|^(?![1-9]\d{0,10}$)\d[\d\s.,:/eE+-]*$/;
+const FORMULA = /^\s*[=+\-@＝＋－＠]|^[\t\r]/;
+/** What a spreadsheet would change as a number or a date. */
+const NUMERIC = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/eE+-]*$/;
 
-function cellOf(value: string | number | Date = ''): string {
+/** An apostrophe makes a spreadsheet take it as text. */
+function quoted(text: string, needsApostrophe: boolean): string {
+  return text && `"${needsApostrophe ? "'" : ''}${text.replaceAll('"', '""')}"`;
+}
+
+function cellOf(value: Cell = ''): string {
   if (value instanceof Date) return timeText(value);
-  if (typeof value === 'number' || value === '') return String(value);
-  return `"${NOT_TEXT.test(value) ? "'" : ''}${value.replaceAll('"', '""')}"`;
+  if (typeof value === 'number') return String(value);
+  if (typeof value === 'string') return quoted(value, FORMULA.test(value) || NUMERIC.test(value));
+
+  const { id = '' } = value;
+  return quoted(id, FORMULA.test(id));
 }

@@ -53,6 +53,10 @@ const en = {
   sittings: (count: number) => `Sat this exam ${count} times.`,
   sitting: (number: number, outcome: string) => `Sitting ${number}: ${outcome}.`,
   untimed: 'Not timed by the class server.',
+  ungraded: {
+    job: (machine: string) => `A background job on ${machine} was still running, and its rest is not graded.`,
+    uncommitted: (machine: string) => `Changes in crm on ${machine} were not committed, and are not graded.`,
+  },
   mayEarn: {
     replayed: (points: number, of: number) => `The replay gives ${points} / ${of}.`,
     claimed: (points: number, of: number) => `It claims ${points} / ${of}.`,
@@ -119,6 +123,10 @@ const ko: typeof en = {
   sittings: (count) => `이 시험에 ${count}번 응시했습니다.`,
   sitting: (number, outcome) => `${number}차 응시: ${outcome}.`,
   untimed: '수업 서버가 시간을 재지 않은 결과입니다.',
+  ungraded: {
+    job: (machine) => `${machine}의 백그라운드 작업이 실행 중이었으며, 남은 부분은 채점하지 않았습니다.`,
+    uncommitted: (machine) => `${machine}의 crm에서 commit하지 않은 변경 사항은 채점하지 않았습니다.`,
+  },
   mayEarn: {
     replayed: (points, of) => `재실행한 점수는 ${points} / ${of}점입니다.`,
     claimed: (points, of) => `기록대로라면 ${points} / ${of}점입니다.`,

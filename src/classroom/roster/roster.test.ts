@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { GradedBy } from '../../engine/class/check';
 import type { ExamResult } from '../../engine/ports';
 import { RELEASE } from '../../kernel/release';
-import { csvOf } from './csv';
+import { csvOf, csvText } from './csv';
 import { countGradedByEarlierGoals, goalColumnsOf, goalSummaryOf, notesOf, rosterOf } from './roster';
 import { type Submission, submissionsInFile } from './submissions';
 
@@ -63,6 +63,12 @@ test('the summary knows how many of its results were graded by earlier goals', (
     submission('E', 2, 'E', '2'),
   ]);
   expect(countGradedByEarlierGoals(roster)).toBe(2);
+});
+
+test('an ID is written as it is, unless it would run as a formula', () => {
+  const ids = ['02027001', '2027-12345', '=1+1', undefined].map((id) => ({ id }));
+
+  expect(csvText([ids])).toBe(`\ufeff"02027001","2027-12345","'=1+1",\r\n`);
 });
 
 test.each([

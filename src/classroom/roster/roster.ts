@@ -4,6 +4,7 @@ import { RELEASE } from '../../kernel/release';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import { failureReport } from '../../lab/grading/failure-report';
 import { fullPointsReason } from '../../lab/grading/full-points';
+import { isFullMarks } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import { type Student, studentsOf } from '../gradebook/students';
@@ -188,6 +189,7 @@ export function notesOf(row: Row, language: Language): string {
     override && verified && words.replayGives(verified.score.points, verified.score.of),
     sittingText(submission, language),
     submission.isUntimed && words.untimed,
+    ...ungradedNotes(submission, language),
     refused && refusalText(refused, language),
     pending && words.pending(pending.seconds),
     recorded && claimText(recorded, language),
@@ -205,6 +207,13 @@ export function notesOf(row: Row, language: Language): string {
     hasNamesake && words.namesake,
   ];
   return notes.filter(Boolean).join(' ');
+}
+
+/** Unfinished work can explain only missing points. */
+export function ungradedNotes({ verified }: Submission, language: Language): string[] {
+  if (!verified?.ungraded || isFullMarks(verified.score)) return [];
+
+  return [...new Set(verified.ungraded.map(({ kind, machine }) => rosterMessages[language].ungraded[kind](machine)))];
 }
 
 /** Why a result with all the points hasn't passed. Empty for any other, and where the instructor has given the reason. */

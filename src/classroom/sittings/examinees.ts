@@ -10,6 +10,7 @@ import { claimText } from '../roster/claims';
 import { csvText } from '../roster/csv';
 import { rosterMessages } from '../roster/messages';
 import { refusalText } from '../roster/refusal-messages';
+import { ungradedNotes } from '../roster/roster';
 import type { Submission } from '../roster/submissions';
 import { rulesOf } from './changes';
 import { sittingMessages } from './messages';
@@ -127,7 +128,8 @@ function gradeNotes(cell: Cell | undefined, language: Language): string[] {
       recorded?.replayed && claimText(recorded, language),
     ],
   );
-  return [...new Set(notes)].filter((note) => typeof note === 'string');
+  const ungraded = cell?.results.flatMap(({ submission }) => ungradedNotes(submission, language));
+  return [...new Set([...(notes ?? []), ...(ungraded ?? [])])].filter((note) => typeof note === 'string');
 }
 
 export function examineeNotes(
@@ -171,7 +173,7 @@ export function sittingsCsv(exam: ExamOverview, gradebook: Gradebook, now: numbe
       return [
         exam.title[language],
         examinee.name,
-        examinee.listedId,
+        { id: examinee.listedId },
         sitting?.number,
         ...times.map((time) => (time === undefined ? undefined : new Date(time))),
         words.states[phaseOf(sitting, now)],

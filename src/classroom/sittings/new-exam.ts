@@ -2,6 +2,7 @@ import { parseDocument } from 'yaml';
 import { TASK_EDITION, type TaskSkill } from '../../drills/tasks/code';
 import { examSetLab } from '../../drills/tasks/exam-set';
 import { builtInKinds } from '../../drills/tasks/library';
+import { breadthOf, broadestPaper } from '../../drills/tasks/model-paper';
 import { varietyOf } from '../../drills/tasks/variety';
 import type { LabFiles } from '../../lab/format/files';
 import { asTranslated, type Translated } from '../../text/translated';
@@ -39,3 +40,9 @@ export function withTitle(files: LabFiles, title: Translated | string): LabFiles
 
 export const isNarrowChoice = (keys: ExamKeys, choice: ExamChoice): boolean =>
   varietyOf(builtInKinds(), setOf(keys, choice)).isNarrow;
+
+/** The change in service and the fault leave no time for a task on any of the chosen skills. */
+export function isTooShort(keys: ExamKeys, choice: ExamChoice): boolean {
+  const plan = setOf(keys, choice);
+  return plan.skills.length > 0 && breadthOf(broadestPaper(builtInKinds(), plan).model, plan) === 0;
+}

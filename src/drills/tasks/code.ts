@@ -31,7 +31,7 @@ export const TASK_EDITION = 3;
 /** Earlier editions drew a paper's fault last, from the few that fitted its tasks. */
 export const dealsFaults = ({ edition }: { readonly edition: number }): boolean => edition >= 3;
 
-export const EXAM_MINUTES = { least: 30, usual: 60, most: 180 };
+export const EXAM_MINUTES = { least: 20, usual: 60, most: 180 };
 
 /** What an exam is drawn from. */
 export interface ExamPlan {

@@ -10,6 +10,7 @@ import type { Verdict } from '../../lab/grading/goals';
 import { bestAttempt, isFullMarks } from '../../lab/grading/grade';
 import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
 import type { Millis } from '../../world/time';
+import type { PendingWork } from '../exam/pending-work';
 import type { ExamResult, Goal } from '../ports';
 import type { Stage } from '../replay/stage';
 import { hasOutdatedLatch } from '../revisions/legacy';
@@ -51,6 +52,8 @@ export interface VerifiedResult {
   /** The lab has values for each student, and these are not the ones of the result's name. */
   readonly otherValues: boolean;
   readonly gradedBy?: GradedBy;
+  /** What was still under way in the terminals, and so is not part of the grade. */
+  readonly ungraded?: readonly PendingWork[];
   /** Only in grade records up to 1.4.0: it is a sitting that was typed in another release. */
   readonly spansUpgrade?: true;
   /** Only in grade records of 1.4.0: it fails a test that the release which made it may have passed. */
@@ -206,6 +209,7 @@ async function grade(result: Result, replayed: ReplayedResult): Promise<Verified
     exam: exam?.passed && exam.faults.length === 0 ? null : exam,
     elapsed: world.now - observer.startedAt,
     steps: observer.steps,
+    ...(observer.pendingWork.length > 0 && { ungraded: observer.pendingWork }),
     runId: runIdOf(run),
     otherValues: world.lab?.seed !== undefined && run.start.seed !== studentSeed(result.name),
   };

@@ -40,7 +40,7 @@ export const answers = {
   async open(lab: string | LabFiles) {
     const files = await filesOf(lab);
     try {
-      const { id, title, goals, topics, passMark, challenge, tools } = readLab(null, files);
+      const { id, title, goals, topics, passMark, challenge, tools, minutes } = readLab(null, files);
       return {
         lab: {
           id,
@@ -53,6 +53,7 @@ export const answers = {
           topics,
           passMark,
           tools,
+          ...(minutes !== null && { isTimed: true }),
           hasModes: challenge !== null,
           goals: goals.map(({ id, level, text }) => ({ id, level, text })),
         },

@@ -1,5 +1,7 @@
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import { type PendingWork, pendingWorkIn } from '../exam/pending-work';
+import type { SimulationPort } from '../ports';
 import type { InputAction } from '../replay/input-log';
 import type { ReplayObserver } from '../replay/player';
 import { faultLabel } from '../timeline/fault-label';
@@ -26,6 +28,8 @@ export class Transcript implements ReplayObserver {
   readonly #onStep: (step: Step, world: World) => void;
   readonly #machines = new Map<number, string>();
   #lastSeen: number;
+  #simulation: SimulationPort | undefined;
+  #pendingAtFinish: PendingWork[] | undefined;
 
   constructor(start: World, onStep: (step: Step, world: World) => void = () => {}) {
     this.startedAt = start.now;
@@ -33,7 +37,18 @@ export class Transcript implements ReplayObserver {
     this.#onStep = onStep;
   }
 
+  /** What was still under way when the work was finished, or else is now. */
+  get pendingWork(): PendingWork[] {
+    return this.#pendingAtFinish ?? pendingWorkIn(this.#simulation?.processes);
+  }
+
+  onSimulation(simulation: SimulationPort): void {
+    this.#simulation = simulation;
+  }
+
   onWorld(world: World): void {
+    this.#pendingAtFinish = world.lab?.handedIn && this.pendingWork;
+
     const { history } = world;
     const added = history.slice(history.findLastIndex(({ id }) => id <= this.#lastSeen) + 1);
     for (const { id, kind, machine, facts } of added) {

@@ -1,5 +1,6 @@
 import type { LabHost } from '../../lab/lab-command';
 import type { EngineContext } from '../context';
+import { pendingWorkIn } from '../exam/pending-work';
 import { showHint } from './attempt';
 
 /** Connects the `lab` command in a terminal to the engine. */
@@ -22,6 +23,7 @@ export function labHostOf(engine: EngineContext): LabHost {
     get withheld() {
       return engine.examClock.loggedWithheld;
     },
+    pendingWork: () => pendingWorkIn(engine.simulation.processes),
     loaded: () => engine.labLoaded(),
     grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
     hint: (goal, step) => showHint(engine, goal, step, true),

@@ -9,6 +9,12 @@ interface Subscriber {
   terminals?: string;
 }
 
+/** A window that changes its size is not the student's input. The new size is reported with the next action. */
+const hasOnlyResized = (known: Moment, { branch, entries }: Moment): boolean =>
+  known.branch === branch &&
+  known.entries <= entries &&
+  branch.entries.slice(known.entries, entries).every(({ deed }) => deed.kind === 'size');
+
 /** Reports the input of a lab as journal entries: after each action, and when a command has ended. */
 export class InputFeed {
   readonly #subscribers = new Set<Subscriber>();
@@ -26,7 +32,7 @@ export class InputFeed {
 
     for (const subscriber of this.#subscribers) {
       const { known } = subscriber;
-      const hasSameInput = known?.branch === moment.branch && known.entries === moment.entries;
+      const hasSameInput = known !== null && hasOnlyResized(known, moment);
       if (subscriber.lab !== lab || (hasSameInput && subscriber.terminals === terminals)) continue;
 
       const entries = journalBetween(known, moment);

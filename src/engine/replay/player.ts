@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { isBefore } from '../../kernel/release';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
 import { recordAnswer } from '../../simulation/answers';
@@ -7,6 +8,7 @@ import { isTerminalLocked, LockedError, requireUnlocked } from '../../simulation
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
+import { pendingWorkIn } from '../exam/pending-work';
 import { setCustomers } from '../orders/customers';
 import type { LabPort, SimulationPort } from '../ports';
 import { injectFault } from '../timeline/fault-label';
@@ -55,6 +57,8 @@ interface Terminal extends PacedTerminal {
 }
 
 const GOAL_POLL_MS = 2_000;
+/** Since then, `lab finish` stops at unfinished work. */
+const FIRST_RELEASE_THAT_ASKS = '2.0.0';
 
 /** Performs the actions of one branch in a new simulation, and logs them again with the times that they have now. */
 export class Player {
@@ -277,6 +281,9 @@ export class Player {
       },
       labs: stage.labs.labs.filter(({ part }) => !part),
       open: lab,
+      // A student who was never asked has finished, and their result must not be left open.
+      pendingWork: () =>
+        isBefore(releaseOf(this.#to.branch), FIRST_RELEASE_THAT_ASKS) ? [] : pendingWorkIn(this.simulation.processes),
       grade: async () => (await lab?.grade(this.#world)) ?? [],
       hint: async (goal, step) => (await lab?.hint(this.#world, goal, step)) ?? null,
       start: () => {},

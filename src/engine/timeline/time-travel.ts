@@ -8,7 +8,7 @@ import type { Checkpoint, Checkpoints } from './checkpoints';
 /** Restores the newest checkpoint, and returns what that undid. While the past or a recording is displayed, only returns to the present. */
 export function undo(engine: EngineContext): Promise<string | null> {
   return engine.act(() => {
-    if (returnsToPresent(engine)) return null;
+    if (returnsToPresent(engine) || engine.sittingAccess.isLocked) return null;
 
     const { timeline, world } = engine;
     const { moment } = timeline.log;
@@ -28,7 +28,7 @@ export function undo(engine: EngineContext): Promise<string | null> {
 /** Returns to the world that the latest undo left, and returns what that redid. No command runs again. */
 export function redo(engine: EngineContext): Promise<string | null> {
   return engine.act(() => {
-    if (returnsToPresent(engine)) return null;
+    if (returnsToPresent(engine) || engine.sittingAccess.isLocked) return null;
 
     const { timeline, world } = engine;
     const checkpoints = allowedSteps(engine);

@@ -126,6 +126,7 @@ function LabResults() {
           </span>
         </div>
       )}
+      {lab?.isTimed && !SECRET && <p>{words.selfTimed}</p>}
       {isOverruled && <p className="is-warn">{words.overruled}</p>}
       {lab && (submissions.length > 0 || labRoster(lab.id, [], records).length > 0) ? (
         <Overview lab={lab} />

@@ -82,6 +82,8 @@ const en = {
   example: 'Names and addresses differ for each student. Use the ones on your screen.',
   exampleDraw: 'Don’t hand this out. Each student gets a draw of their own, which this example may give away.',
   solution: 'Solution',
+  selfTimed:
+    'Each student’s own browser keeps this lab’s time and counts the sittings. Only a class server can verify them.',
   noSolution: 'The class has no solution for this version of the lab.',
   plantedFault: 'The planted fault',
   sat: {
@@ -174,6 +176,7 @@ const ko: typeof en = {
   example: '이름과 주소는 학생마다 다릅니다. 자기 화면에 나온 값을 쓰십시오.',
   exampleDraw: '배포하지 마십시오. 할 일은 학생마다 다르지만, 이 예시로 내용이 미리 드러날 수 있습니다.',
   solution: '풀이',
+  selfTimed: '이 실습의 시간과 응시 횟수는 학생의 브라우저가 관리합니다. 수업 서버가 없으면 검증할 수 없습니다.',
   noSolution: '이 버전의 실습에는 수업에 보관된 풀이가 없습니다.',
   plantedFault: '심어 둔 장애',
   sat: {

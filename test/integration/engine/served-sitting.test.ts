@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { ungradedNotes } from '../../../src/classroom/roster/roster';
 import { checkResult } from '../../../src/engine/class/check';
 import { handIn } from '../../../src/engine/class/hand-in';
 import { recordLecture } from '../../../src/engine/class/lecture';
@@ -98,6 +99,32 @@ test('a sitting outlasts the lab’s own limit, goes on elsewhere after an undo,
   // Work that is up to date is not replayed, and keeps its undo steps.
   await answerSitting(second.labs, ['enter', second.record]);
   expect(second.engine.persistence.checkpoints.count).toBe(1);
+}, 120_000);
+
+test('a locked sitting can’t be undone', async () => {
+  const { engine, labs, type, read } = await sit();
+  await type('touch one', 'one');
+  await answerSitting(labs, ['setRunning', false]);
+
+  expect(await engine.undo()).toBeNull();
+  expect(read('one')).toBe('');
+}, 120_000);
+
+test('lab finish stops at a background job, and the result of a forced finish names it', async () => {
+  const { engine, stage, record, type, read } = await sit();
+  await type('(sleep 9000; touch two) & lab finish 2> said; touch asked', 'asked');
+  expect(read('said')).toContain('node1: the rest of the background job (sleep 9000; touch two)');
+  expect(engine.world.lab?.handedIn).toBeUndefined();
+
+  await type('touch one; lab finish --force', 'one');
+  await expect.poll(() => record.isFinal, PATIENT).toBe(true);
+  const result = await sittingResult({ id: 'S1', seed: 7, entries: record.entries, endedAt: 0 }, files, AUTHOR);
+  const verified = await checkResult(result, files, stage);
+
+  expect(verified.score.points).toBe(1);
+  expect(ungradedNotes({ source: '', text: '', verified }, 'en')).toEqual([
+    'A background job on node1 was still running, and its rest is not graded.',
+  ]);
 }, 120_000);
 
 test('an empty journal earns nothing, and a damaged one is refused', async () => {

@@ -6,6 +6,7 @@ import NewExam from './NewExam';
 vi.mock('../../../classroom/sittings/new-exam', () => ({
   newExamKeys: () => ({ id: 'exam' }),
   isNarrowChoice: () => false,
+  isTooShort: () => false,
   secretExam: () => ({}),
   withTitle: (_files: object, title: string) => ({ title }),
 }));

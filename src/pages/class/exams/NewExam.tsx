@@ -4,6 +4,7 @@ import {
   type ExamChoice,
   type ExamKeys,
   isNarrowChoice,
+  isTooShort,
   newExamKeys,
   secretExam,
   withTitle,
@@ -22,7 +23,7 @@ import { examMessages } from './messages';
 import styles from './new-exam.module.css';
 import { SettingFields, withSettingFields } from './SettingFields';
 
-const LENGTHS = [EXAM_MINUTES.least, 45, EXAM_MINUTES.usual, 90, 120, EXAM_MINUTES.most];
+const LENGTHS = [EXAM_MINUTES.least, 30, 45, EXAM_MINUTES.usual, 90, 120, EXAM_MINUTES.most];
 
 export interface CreatedExam {
   readonly id: string;
@@ -46,6 +47,7 @@ export default function NewExam({ titles, create, cancel }: Props) {
   const [failure, setFailure] = useState('');
   const shownChoice = useDeferredValue(choice);
   const isNarrow = useMemo(() => isNarrowChoice(keys, shownChoice), [keys, shownChoice]);
+  const lacksTime = useMemo(() => isTooShort(keys, shownChoice), [keys, shownChoice]);
 
   function submit(fields: FormData): void {
     const settings = withSettingFields(NEW_EXAM_SETTINGS, fields);
@@ -71,9 +73,15 @@ export default function NewExam({ titles, create, cancel }: Props) {
           <input name="title" required pattern=".*\S.*" maxLength={TITLE_MAX} autoComplete="off" ref={focus} />
         </label>
         <SkillChoice chosen={choice.skills} choose={(skills) => setChoice({ ...choice, skills })} />
-        {isNarrow && (
+        {lacksTime && (
           <p role="status" className="is-warn">
-            {words.newExam.narrow}
+            {words.newExam.tooShort}
+          </p>
+        )}
+        {isNarrow && !lacksTime && (
+          <p role="status" className="is-warn">
+            {words.newExam.narrow}{' '}
+            {choice.minutes > EXAM_MINUTES.least ? words.newExam.widenOrShorten : words.newExam.widen}
           </p>
         )}
         <div className={styles.pairs}>

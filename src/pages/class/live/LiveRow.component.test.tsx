@@ -47,6 +47,6 @@ test('a row has the step, the headline and the error, all as text', () => {
   );
 
   expect(screen.getByRole('row')).toHaveTextContent(
-    /Step 3, slides.*LVM.*<img src=x> is stopped.*node1# pcs status Error: <b>no cluster<\/b>/,
+    /Step 3, slides.*LVM.*<img src=x> is stopped.*node1# pcs status.*Error: <b>no cluster<\/b>/,
   );
 });

@@ -95,7 +95,8 @@ export function LiveRow({
       <td className="live-error">
         {error && (
           <>
-            <samp title={error.output}>{`${error.machine}# ${error.line}\n${error.output}`}</samp>
+            <kbd title={error.line}>{`${error.machine}# ${error.line}`}</kbd>
+            <samp title={error.output}>{error.output}</samp>
             <small>{words.ago(minutes(error.age))}</small>
           </>
         )}

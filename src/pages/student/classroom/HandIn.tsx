@@ -5,12 +5,14 @@ import { isSlides } from '../../../engine/steps/whereabouts';
 import { awaitsGrading } from '../../../lab/grading/display';
 import { fullPointsReason } from '../../../lab/grading/full-points';
 import { isFullMarks } from '../../../lab/grading/grade';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
+import { isImported } from '../lab/import-state';
+import { UngradedWork } from '../lab/UngradedWork';
 import { SaveAllButton } from '../portfolio/SaveAllButton';
 import { askClass } from './ask';
 import { EarlierScore } from './EarlierScore';
@@ -51,6 +53,7 @@ function Form() {
   const words = useMessages(classroomMessages).handIn;
   const { name, id } = useName();
   const isInClass = useLive(({ member }) => member !== null);
+  const isOver = useSession(({ view }) => view.lab?.isOver);
   const [made, setMade] = useState<Made | 'making' | null>(null);
   const make = async () => {
     if (made === 'making') return;
@@ -65,6 +68,7 @@ function Form() {
   return (
     <>
       <p>{words.about}</p>
+      {!isOver && <UngradedWork />}
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -137,7 +141,11 @@ function Standing({ made: { file, score, refused, actions } }: { made: Made }) {
 function Copies({ made: { lab, name, file, code } }: { made: Made }) {
   const words = useMessages(classroomMessages).handIn;
   const [copied, setCopied] = useState(false);
-  const fileName = `${lab}-${name.trim().replace(/[^\p{L}\p{N}]+/gu, '-')}.result.json`;
+  const translate = useTranslate();
+  // The studio gives a lab a random id.
+  const title = useSession(({ view }) => view.labs.find(({ id }) => id === view.labId && isImported(id))?.title);
+  const stem = `${title ? translate(title) : lab} ${name}`.trim().replace(/[^\p{L}\p{N}]+/gu, '-');
+  const fileName = `${stem}.result.json`;
   return (
     <>
       <div className="class-buttons">

@@ -12,7 +12,7 @@ const en = {
   best: (score: Score) => `Best so far: ${figures(score)}`,
   bestShare: (percent: number) => `Best so far: ${percent}%`,
   handedIn:
-    'This is the score of your machines now. The best attempt that you hand in counts, and “Save all my work” includes your best so far.',
+    'This is the score of your machines now. If the lab has been corrected, your instructor’s page may give more. The best attempt that you hand in counts, and “Save all my work” includes your best so far.',
   earned: (score: Score) => `Your best attempt scores ${figures(score)} by the goals before a correction.`,
   earlier: (score: Score) =>
     `By the goals before a correction, this work earns ${figures(score)}. That counts unless your instructor regrades.`,
@@ -42,7 +42,7 @@ const ko: typeof en = {
   best: (score) => `최고 기록: ${figures(score)}`,
   bestShare: (percent) => `최고 기록: ${percent}%`,
   handedIn:
-    '현재 머신의 점수입니다. 제출한 시도 중 가장 좋은 것이 성적에 반영되며, 지금까지의 최고 기록은 “내 작업 모두 저장”으로 제출할 수 있습니다.',
+    '현재 머신의 점수입니다. 실습이 수정된 적이 있다면 강사의 페이지에서는 더 높을 수 있습니다. 제출한 시도 중 가장 좋은 것이 성적에 반영되며, 지금까지의 최고 기록은 “내 작업 모두 저장”으로 제출할 수 있습니다.',
   earned: (score) => `가장 좋은 시도는 수정 전 목표로 ${figures(score)}점입니다.`,
   earlier: (score) =>
     `이 작업은 수정 전 목표로 ${figures(score)}점입니다. 강사가 다시 채점하지 않는 한 이 점수가 반영됩니다.`,

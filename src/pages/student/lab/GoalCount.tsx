@@ -25,7 +25,11 @@ export function GoalCount({ lab }: { lab: LabView }) {
     ...(broken > 0 ? [t.brokenGuards(broken)] : []),
     ...(interrupted > 0 ? [t.interruptedGoals(interrupted)] : []),
   ];
-  const counts = [...(lab.isDrill || lab.hasTasks ? [] : goalCounts), ...(hasPoints ? [t.points(score)] : [])];
+  // The instructor's side runs the test itself, so the grade may be higher already.
+  const isUntested =
+    !lab.exam && lab.trials?.some(({ weight }) => weight > 0) && scoreOf(lab.goals, shownVerdicts(lab)).passed;
+  const points = isUntested && !lab.isDrill ? t.beforeTest(t.points(score)) : t.points(score);
+  const counts = [...(lab.isDrill || lab.hasTasks ? [] : goalCounts), ...(hasPoints ? [points] : [])];
 
   return (
     <>

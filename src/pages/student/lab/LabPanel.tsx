@@ -20,6 +20,7 @@ const ShopPanel = lazy(() => import('../shop/ShopPanel'));
 const DrillActions = lazy(() => import('../drills/DrillActions'));
 const TaskActions = lazy(() => import('../tasks/TaskActions'));
 const SandboxNotes = lazy(() => import('../sandbox/SandboxNotes'));
+const DeadlineWarning = lazy(() => import('./DeadlineWarning'));
 const SittingClock = lazy(() => import('../classroom/sittings/SittingClock'));
 
 /** The workspace's left column: a title, and under it a lab's text, its result or a sandbox's suggestions. */
@@ -51,6 +52,7 @@ export function LabPanel() {
         <Suspense>{lab && kind === 'drill' && <DrillActions key={lab.id} lab={lab} />}</Suspense>
         <Suspense>{lab && kind === 'task' && <TaskActions key={lab.id} lab={lab} />}</Suspense>
       </header>
+      <Suspense>{(timekeeper === 'server' || lab?.deadline !== undefined) && <DeadlineWarning />}</Suspense>
       {content}
     </section>
   );

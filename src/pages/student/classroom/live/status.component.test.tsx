@@ -74,3 +74,11 @@ test('the failing trial and the headline are shared in a lab, and not in an exam
   expect(inLab).toMatchObject({ goal: { reason: { en: 'Power cut: Never came back' } }, headline: {} });
   expect([inExam.goal?.reason, inExam.headline]).toEqual([undefined, undefined]);
 });
+
+test('a met goal that awaits the test is not named in place of the failing trial', () => {
+  const goals = [{ id: 'one', level: 'required', latent: true, text: asTranslated('The website answers.') }];
+  const lab = { ...labOf('lvm'), goals } as unknown as LabView;
+  const { goal } = statusIn({ lab, policy: { ...SANDBOX_POLICY, kind: 'lab' } });
+
+  expect(goal).toMatchObject({ id: '', reason: { en: 'Power cut: Never came back' } });
+});

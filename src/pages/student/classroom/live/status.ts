@@ -12,7 +12,7 @@ import { engine } from '../../../shared/state/engine';
 import { useSession } from '../../../shared/state/session';
 import { useRoute } from '../../course/route';
 import { isOpen as isPanelOpen } from '../../dock/panels';
-import { isChecking, isOpen, openDisaster, progressOf, verdictOn } from '../../lab/goal-state';
+import { awaitsTest, isChecking, isOpen, openDisaster, progressOf, verdictOn } from '../../lab/goal-state';
 import { PAGES, usePage } from '../../pages';
 import { updateOf } from '../../syllabus/lab-update';
 import { useSyllabus } from '../../syllabus/state';
@@ -122,7 +122,8 @@ function practiceNote(lab: LabView): Status['goal'] {
 
 /** The gradebook runs the test itself. After a regrade, an earlier version's goals finish nothing. */
 function goalIn(lab: LabView, grade?: ToldGrade): Pick<Status, 'goal' | 'isDone'> {
-  const next = lab.goals.find((goal) => goal.level === 'required' && isOpen(goal, lab));
+  // A goal that only awaits the test is met. What fails is then a trial.
+  const next = lab.goals.find((goal) => goal.level === 'required' && isOpen(goal, lab) && !awaitsTest(goal, lab));
   const isTestOpen = lab.exam ? !lab.exam.passed : !grade?.passed && Boolean(lab.trials?.length);
   if (!next && isUnfinishedByRegrade(grade) && updateOf(useSyllabus.getState().syllabus, lab.id)) {
     const text = inBoth((language) => liveMessages[language].offer.openUpdate);
