@@ -1,3 +1,4 @@
+import Papa from 'papaparse';
 import type { Goal } from '../../engine/ports';
 import type { Topic } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
@@ -66,9 +67,14 @@ export function csvOf(
 /** A student's ID is written as it is, since other programs look it up. */
 type Cell = string | number | Date | undefined | { readonly id: string | undefined };
 
+/** A quoted time would be text to some spreadsheets. */
+const TIME = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/;
+
 /** Starts with a byte order mark, so that Excel reads UTF-8. */
 export function csvText(rows: readonly (readonly Cell[])[]): string {
-  return `\ufeff${rows.map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
+  const table = rows.map((cells) => cells.map(cellOf));
+  const isText = (value: unknown) => typeof value === 'string' && !TIME.test(value);
+  return `\ufeff${Papa.unparse(table, { quotes: isText, escapeFormulae: FORMULA })}\r\n`;
 }
 
 /** Local time, as the page shows it, in the form that spreadsheets read as a date. */
@@ -81,16 +87,10 @@ const FORMULA = /^\s*[=+\-@＝＋－＠]|^[\t\r]/;
 /** What a spreadsheet would change as a number or a date. */
 const NUMERIC = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/eE+-]*$/;
 
-/** An apostrophe makes a spreadsheet take it as text. */
-function quoted(text: string, needsApostrophe: boolean): string {
-  return text && `"${needsApostrophe ? "'" : ''}${text.replaceAll('"', '""')}"`;
-}
-
-function cellOf(value: Cell = ''): string {
-  if (value instanceof Date) return timeText(value);
-  if (typeof value === 'number') return String(value);
-  if (typeof value === 'string') return quoted(value, FORMULA.test(value) || NUMERIC.test(value));
-
-  const { id = '' } = value;
-  return quoted(id, FORMULA.test(id));
+/** Papa Parse puts the apostrophe before a formula, but not before what only looks like a number. */
+function cellOf(value: Cell): string | number | undefined {
+  if (value instanceof Date) return timeText(value) || undefined;
+  if (typeof value === 'object') return value.id || undefined;
+  if (typeof value !== 'string') return value;
+  return NUMERIC.test(value) ? `'${value}` : value || undefined;
 }
