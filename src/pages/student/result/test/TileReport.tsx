@@ -11,10 +11,15 @@ import { AuthorOutage } from './AuthorOutage';
 import { useChosenTile } from './chosen-tile';
 import { FailedTrial, PassedTrial } from './TrialReport';
 
-/** The first failure that no card explains. One that can be watched comes first, and one without a verdict last. */
+/**
+ * The first failure, until a card tells of one. The others stay on their tiles, or the pane would say the same twice.
+ * One that can be watched comes first, and one without a verdict last.
+ */
 function unexplained(tiles: readonly TestTile[], { hints }: LabView): TestTile | undefined {
   const isExplained = (id: string) => hints.some(({ trials }) => trials?.includes(id));
-  const open = tiles.filter(({ failures }) => !failures.every(isExplained));
+  const open = tiles.filter(({ failures }) => failures.length > 0);
+  if (open.some(({ failures }) => failures.some(isExplained))) return undefined;
+
   const crosses = open.filter(({ state }) => state === 'failed');
 
   return crosses.find(({ played }) => played) ?? crosses[0] ?? open[0];
