@@ -48,12 +48,16 @@ function fractional(left: number, operator: string, right: number): number {
   return rounded(operator === '+' ? left + right : left - right);
 }
 
-/** Where values cancel out, the error is that of the largest, and may be all that is left. */
-export function summed(total: Value, largest: number): Value | Fraction {
-  if (typeof total !== 'number') return total;
+/** Where values cancel out, the error is that of the largest, so only its digits count. An average has a `divisor`. */
+export function summed(result: Value, largest: number, divisor: number): Value | Fraction {
+  if (typeof result !== 'number') return result;
 
-  const error = largest / 10 ** DIGITS;
-  return { fraction: Math.abs(total) < error ? 0 : tidied(total) };
+  const total = result * divisor;
+  const places = Math.max(0, DIGITS - 1 - Math.floor(Math.log10(largest)));
+  if (Math.abs(total) >= largest || places > PLACES_MAX) return { fraction: tidied(result) };
+
+  // A negative zero would print its sign.
+  return { fraction: tidied(Number(total.toFixed(places)) / divisor) || 0 };
 }
 
 /** `operator` is `+`, `-`, `*` or `%`. */

@@ -196,7 +196,7 @@ export function functionsOf({ store: { world, machine }, dialect, functions }: S
     'as operand': (value = null) => checkedOperand(value, dialect),
     'as calculated': (one = null, operator, other = null) => calculated(one, String(operator), other),
     'as tidied': (value = null) => (typeof value === 'number' ? { fraction: tidied(value) } : value),
-    'as summed': (total = null, largest) => summed(total, Number(largest)),
+    'as summed': (result = null, largest, divisor) => summed(result, Number(largest), Number(divisor)),
     'as shifted': onTexts(shifted),
     ...Object.fromEntries(parts),
     ...own,

@@ -157,7 +157,9 @@ export class Translator {
     if (/^(SUM|AVG)$/.test(key) && isOneValue(inner)) {
       const value = checked(this.all(inner));
       const total = `${text}(${value} /*${end - 1}*/)`;
-      return cursor.sees('OVER') || cursor.sees('FILTER') ? total : `\`as summed\`(${total}, max(abs(${value})))`;
+      if (cursor.sees('OVER') || cursor.sees('FILTER')) return total;
+
+      return `\`as summed\`(${total}, max(abs(${value})), ${key === 'AVG' ? `count(${value})` : 1})`;
     }
     if (key === 'GENERATE_SERIES' && this.scope.dialect === 'postgres') {
       if (!isSource) fault('unsupported', 'generate_series in this position');

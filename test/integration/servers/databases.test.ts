@@ -191,6 +191,8 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
       ['count(*) FROM p WHERE x * 3 = 0.3', '1'],
       ['count(*) FROM p HAVING sum(x) = 0.3', '2'],
       ['count(*) FROM (SELECT x FROM p UNION ALL SELECT -0.3) t HAVING sum(x) = 0', '3'],
+      ['count(*) FROM (SELECT 100.1 AS x UNION ALL SELECT -100) t HAVING sum(x) = 0.1', '2'],
+      ['count(*) FROM (SELECT 100.1 AS x UNION ALL SELECT -100) t HAVING avg(x) = 0.05', '2'],
       ['5.5 % 2', '1.5'],
       ['2 - -3 * 4 - 7 % 4 + 1', '12'],
     ])
