@@ -149,7 +149,7 @@ hints:
     command: {machine: $node, type: install --mode=0755 /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh}
   - goal: mail
     nudge: &account {ko: 알림 에이전트는 root가 아닌 hacluster 계정으로 실행됩니다., en: 'Alert agents run as hacluster, not as root.'}
-    diagnosis: {ko: 모든 노드에서 그 계정이 스크립트를 실행할 수 있어야 합니다., en: That account must be able to run the script on every node.}
+    diagnosis: {ko: 모든 노드에서 hacluster 계정이 스크립트를 실행할 수 있어야 합니다., en: hacluster must be able to run the script on every node.}
     command: {machine: node1, type: 'for n in node{1..3}; do ssh $n chmod 755 /var/lib/pacemaker/alert_smtp.sh; done'}
 
   - goal: file
@@ -237,8 +237,8 @@ hints:
   - goal: file
     nudge: *account
     diagnosis:
-      ko: 모든 노드에서 그 계정이 스크립트를 실행하고 로그 파일에 쓸 수 있어야 합니다.
-      en: That account must be able to run the script, and write the log file, on every node.
+      ko: 모든 노드에서 hacluster 계정이 스크립트를 실행하고 로그 파일에 쓸 수 있어야 합니다.
+      en: hacluster must be able to run the script, and write the log file, on every node.
     command:
       machine: node1
       type: >-

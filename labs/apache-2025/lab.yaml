@@ -112,6 +112,13 @@ goals:
     level: extended
     guard: true
     checks:
+      # The slides' answer has no ban, and only a missing package keeps Apache off node2. So `nodes` accepts that.
+      - holds: >-
+          size(resources('httpd_group')) == 0 || same(option('symmetric-cluster'), 'false')
+          || ['httpd_group', 'ha_lvm_group'].exists(group, preference('node2', group) < 0)
+        otherwise:
+          ko: 클러스터가 node2에서 사이트를 시작하려는 것을 막는 제약 조건이 없습니다.
+          en: No constraint keeps the cluster from trying to start the site on node2.
       - reviewed: all
 
 hints:
@@ -265,7 +272,7 @@ hints:
     nudge: &groups {ko: 그룹은 멤버를 한 노드에서 나열된 순서대로 시작합니다., en: 'A group starts its members on one node, in their order.'}
     diagnosis: {ko: httpd_group에서 마운트보다 먼저 시작하는 리소스가 있습니다., en: A member of httpd_group starts before the mount.}
     command: {machine: node1, type: pcs resource group add httpd_group resource(Filesystem for~httpd_group) --before resource(httpd_group)}
-  - goal: [mounted, nodes]
+  - goal: [mounted, nodes, review]
     when: size(resources('httpd_group')) > 0 && preference('node2', 'httpd_group') > -1000000 && preference('node2', 'ha_lvm_group') > -1000000
     nudge: *constraints
     diagnosis: {ko: httpd_group을 node2에서 금지하는 제약 조건이 없습니다., en: No constraint bans httpd_group from node2.}

@@ -179,9 +179,8 @@ hints:
       machine: node1
       type: |-
         vgchange -ay vg_web
-        lv=$(ls /dev/vg_web/*)
-        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved-web/. /mnt && umount /mnt
+        mount /dev/vg_web/* /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f /dev/vg_web/* &&
+        mount /dev/vg_web/* /mnt && cp -a /root/saved-web/. /mnt && umount /mnt
   - goal: service
     when: >-
       'vg_web' in lvm('node1').vgs && [lvm('node1').vgs['vg_web'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -192,9 +191,8 @@ hints:
       machine: runs(LVM-activate for~web_group)
       type: |-
         pcs resource disable resource(Filesystem for~web_group) --wait=120 &&
-        lv=$(ls /dev/vg_web/*) &&
-        mount $lv /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved-web/. /mnt && umount /mnt &&
+        mount /dev/vg_web/* /mnt && cp -a /mnt/. /root/saved-web && umount /mnt && mkfs.xfs -f /dev/vg_web/* &&
+        mount /dev/vg_web/* /mnt && cp -a /root/saved-web/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem for~web_group) fstype=xfs
         pcs resource enable resource(Filesystem for~web_group) --wait=120
   - goal: service
@@ -391,7 +389,7 @@ hints:
     nudge: {ko: 노드가 하나만 남으면 어느 그룹이 그 노드를 차지합니까?, en: Which group gets the last node?}
     diagnosis:
       ko: 두 그룹 모두 node2에서 실행될 수 있어야 하고, 코로케이션은 그룹 전체에 걸어야 합니다.
-      en: Both must be allowed on node2, and the colocation must be between the whole groups.
+      en: Both groups must be allowed on node2, and the colocation must be between the whole groups.
     command: {machine: node1, type: pcs constraint --full}
   - goal: power
     nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}

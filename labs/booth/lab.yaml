@@ -350,7 +350,7 @@ hints:
     nudge: {ko: 남은 사이트는 누구의 표로 티켓을 얻습니까?, en: Whose vote gets the remaining site the ticket?}
     diagnosis:
       ko: 남은 사이트와 중재자가 같은 키로 통신해야 하고, 그 사이트에서 app이 실행될 수 있어야 합니다.
-      en: That site and the arbitrator must reach each other, and app must be able to run there.
+      en: The remaining site and the arbitrator must reach each other, and app must be able to run there.
     command: {machine: arbitrator, type: booth peers}
   - goal: site-cut-off
     nudge: {ko: 고립된 사이트는 티켓이 만료되면 무엇을 합니까?, en: What does an isolated site do when its ticket expires?}
@@ -367,8 +367,8 @@ hints:
   - goal: [first-nodes, second-nodes]
     nudge: {ko: 사이트의 다른 노드도 booth를 실행할 수 있습니까?, en: Can each site's other node run booth too?}
     diagnosis:
-      ko: 그 노드에도 같은 설정과 키가 있어야 하고, booth와 app이 금지되어 있지 않아야 합니다.
-      en: It needs the same configuration and key, and no ban for booth or app.
+      ko: 각 사이트의 다른 노드에도 같은 설정과 키가 있어야 하고, booth와 app이 금지되어 있지 않아야 합니다.
+      en: The other node of each site needs the same configuration and key, and no ban for booth or app.
     command: {machine: node1, type: pcs status; pcs constraint}
   - goal: restart
     nudge: {ko: 재부팅한 뒤에는 누가 booth를 시작합니까?, en: Who starts booth after a reboot?}

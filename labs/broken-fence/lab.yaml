@@ -60,7 +60,7 @@ hints:
       size(resources('fence_virsh')) > 0 && size(resources('fence_virsh password=lighthouse')) == 0
       && !has(resource('fence_virsh').parameters.password_script)
     nudge: {ko: fence_virsh를 직접 실행하면 무엇을 출력합니까?, en: What does fence_virsh print when you run it manually?}
-    diagnosis: {ko: '로그인이 되지 않습니다. 호스트의 root 암호는 이제 lighthouse입니다.', en: "It can't log in. The host's root password is lighthouse now."}
+    diagnosis: {ko: '펜스 장치가 로그인하지 못합니다. 호스트의 root 암호는 이제 lighthouse입니다.', en: "The fence device can't log in. The host's root password is lighthouse now."}
     command: {machine: node1, type: pcs stonith update resource(fence_virsh) password=lighthouse}
   - goal: fenced
     when: size(resources('fence_virsh password=lighthouse')) > 0 && !machines.node3.running && !machines.node3.booting

@@ -193,8 +193,8 @@ hints:
       '$node' in machines && !(machines.$node.cpus >= 2 && machines.$node.memoryMib >= 4096)
     nudge: {ko: virsh dominfo $node 출력을 확인합니다., en: Check virsh dominfo $node.}
     diagnosis:
-      ko: CPU나 메모리가 부족하므로, 정의만 지우고 같은 이미지를 다시 가져옵니다.
-      en: It lacks CPUs or memory, so remove only its definition and import the image again.
+      ko: $node의 CPU나 메모리가 부족하므로, 정의만 지우고 같은 이미지를 다시 가져옵니다.
+      en: $node lacks CPUs or memory, so remove only its definition and import the image again.
     command:
       machine: host
       type: >-
@@ -215,8 +215,8 @@ hints:
       '$node' in machines && machines.$node.booting && !machines.$node.installed
     nudge: {ko: virsh console $node에 무엇이 나옵니까?, en: What does virsh console $node show?}
     diagnosis:
-      ko: 디스크에 운영체제가 없으므로, 머신과 디스크를 삭제하고 virt-builder 이미지로 다시 만듭니다.
-      en: Its disk has no operating system, so delete both and start from a virt-builder image.
+      ko: $node의 디스크에 운영체제가 없으므로, 머신과 디스크를 삭제하고 virt-builder 이미지로 다시 만듭니다.
+      en: The disk of $node has no operating system, so delete both and start from a virt-builder image.
     command: {machine: host, type: virsh destroy $node; virsh undefine $node --remove-all-storage}
   - goal: machines
     each: *nodes

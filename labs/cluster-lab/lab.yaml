@@ -224,7 +224,7 @@ hints:
       file('node1', '/root/.ssh/known_hosts').contains('$node.example.com ssh-ed25519')
       && !file('node1', '/root/.ssh/known_hosts').contains('$node.example.com ' + file('$node', '/etc/ssh/ssh_host_ed25519_key.pub'))
     nudge: {ko: node1에서 ssh $node.example.com을 실행하고 경고를 읽어 봅니다., en: Run ssh $node.example.com on node1 and read the warning.}
-    diagnosis: {ko: ssh가 이 이름에 대해 다른 머신의 호스트 키를 기억하고 있습니다. 그 키를 삭제합니다., en: ssh remembers the host key of another machine under this name. Remove that key.}
+    diagnosis: {ko: ssh가 $node의 이름에 대해 다른 머신의 호스트 키를 기억하고 있습니다. 그 키를 삭제합니다., en: ssh remembers the host key of another machine under the name of $node. Remove that key.}
     command: {machine: node1, type: ssh-keygen -R $node.example.com}
   - goal: keys
     nudge: *copy
@@ -300,6 +300,14 @@ hints:
       en: addr= sets the link addresses at setup, so destroy the cluster and set it up again.
     command: *destroy
 
+  - goal: boot
+    each: *nodes
+    when: >-
+      machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled
+      && 'high-availability' in machines.$node.firewall.runtime && !('high-availability' in machines.$node.firewall.permanent)
+    nudge: {ko: $node에서 firewall-cmd --permanent --list-services 출력을 확인합니다., en: Check firewall-cmd --permanent --list-services on $node.}
+    diagnosis: {ko: 영구 규칙으로 저장하지 않은 규칙은 재부팅하면 사라집니다., en: A rule that is not permanent is lost at the next reboot.}
+    command: {machine: $node, type: firewall-cmd --permanent --add-service=high-availability}
   - goal: boot
     each: *nodes
     when: "'pcs' in machines.$node.packages && !(machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled && allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224))"

@@ -153,8 +153,8 @@ hints:
       || file('$node', '/etc/sysconfig/pacemaker').contains('\nPCMK_logfacility=none')
     nudge: {ko: $node에서 /etc/sysconfig/pacemaker의 끝부분을 읽어 봅니다., en: Read the end of /etc/sysconfig/pacemaker on $node.}
     diagnosis:
-      ko: 다음에 시작할 때는 이 파일의 설정이 적용되므로, 파일에 로그 경로를 적고 저널을 켜 둡니다.
-      en: The next start uses this file, so it must name the log and leave the journal on.
+      ko: 다음에 시작할 때는 /etc/sysconfig/pacemaker의 설정이 적용되므로, 파일에 로그 경로를 적고 저널을 켜 둡니다.
+      en: The next start uses /etc/sysconfig/pacemaker, so it must name the log and leave the journal on.
     command:
       machine: $node
       type: |-

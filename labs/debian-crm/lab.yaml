@@ -196,8 +196,8 @@ hints:
   - goal: failover
     nudge: {ko: 두 노드 가운데 하나만 남아도 쿼럼이 유지됩니까?, en: Does one node of two keep quorum alone?}
     diagnosis:
-      ko: "two_node: 1이 있어야 하고, 펜스 장치는 클러스터 네트워크가 아닌 경로로 닿아야 합니다."
-      en: "It needs two_node: 1, and a fence device that it reaches without the cluster's network."
+      ko: "혼자 남은 노드에는 two_node: 1이 있어야 하고, 펜스 장치는 클러스터 네트워크가 아닌 경로로 닿아야 합니다."
+      en: "A node that is left alone needs two_node: 1, and a fence device that it reaches without the cluster's network."
     command: {machine: node1, type: corosync-quorumtool; crm configure show}
 
 promises:

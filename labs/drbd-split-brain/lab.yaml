@@ -191,8 +191,8 @@ hints:
     when: reached('split') && 'r0' in machines[runs('fs')].drbd.ahead && file(runs('fs'), '/var/www/html/orders/1002') == ''
     nudge: {ko: '지금 사이트를 제공하는 사본에는 어느 주문이 있습니까?', en: Which orders are on the copy that serves the site now?}
     diagnosis:
-      ko: 이 사본에는 주문 두 건이 없으므로, 여기에만 있는 주문을 저장하고 사이트를 옮깁니다.
-      en: This copy lacks two orders, so save what only it has and move the site.
+      ko: 사이트를 서비스하는 사본에는 주문 두 건이 없으므로, 여기에만 있는 주문을 저장하고 사이트를 옮깁니다.
+      en: The copy that serves the site lacks two orders, so save what only it has and move the site.
     command: {machine: runs(fs), type: cp /var/www/html/orders/1004 /root/; pcs node standby --wait; pcs node unstandby --wait}
   - goal: recover
     when: reached('split') && !('r0' in machines.node1.drbd.replicating) && file(runs('fs'), '/var/www/html/orders/1002') != ''
@@ -283,8 +283,8 @@ hints:
   - goal: [stale, healed]
     nudge: {ko: 복제가 끊겼다가 이어지면 핸들러는 무엇을 합니까?, en: What do the handlers do when replication breaks and returns?}
     diagnosis:
-      ko: 하나는 뒤처진 사본의 승격을 막는 제약 조건을 추가하고, 다른 하나는 그것을 지워야 합니다.
-      en: One must add a constraint that bars the stale copy, and the other must remove it.
+      ko: 핸들러 하나는 뒤처진 사본의 승격을 막는 제약 조건을 추가하고, 다른 하나는 그것을 지워야 합니다.
+      en: One handler must add a constraint that bars the stale copy, and the other must remove it.
     command: {machine: node1, type: drbdadm dump; pcs constraint}
   - goal: restart
     nudge: {ko: 재부팅한 DRBD는 설정을 어디에서 읽습니까?, en: Where does DRBD read its settings after a reboot?}

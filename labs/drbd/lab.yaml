@@ -119,7 +119,7 @@ hints:
   - goal: mirror
     when: size(resources('drbd')) == 0
     nudge: {ko: 'pcs resource describe ocf:linbit:drbd를 읽어 봅니다.', en: 'Read pcs resource describe ocf:linbit:drbd.'}
-    diagnosis: {ko: 이 에이전트는 승격 가능 클론으로만 동작하므로 클론과 함께 만듭니다., en: 'This agent works only in a promotable clone, so create both at once.'}
+    diagnosis: {ko: DRBD 에이전트는 승격 가능 클론으로만 동작하므로 클론과 함께 만듭니다., en: 'The DRBD agent works only in a promotable clone, so create both at once.'}
     command:
       machine: node1
       type: pcs resource create data ocf:linbit:drbd drbd_resource=r0 op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable notify=true
@@ -202,8 +202,8 @@ hints:
   - goal: data
     nudge: {ko: "미러를 포맷했거나, 빈 파일로 시작한 CIB를 적용했습니까?", en: "Did you format the mirror, or push a CIB that began empty?"}
     diagnosis:
-      ko: 어느 쪽이든 기존 내용을 지우므로, 그 명령 전으로 되돌립니다.
-      en: Either one erases what was there, so go back to before that command.
+      ko: 미러를 포맷하거나 빈 CIB를 적용하면 기존 내용이 지워지므로, 그 명령 전으로 되돌립니다.
+      en: Formatting the mirror or pushing an empty CIB erases what was there, so go back to before that command.
     command: {machine: node1, type: pcs status}
   - goal: [power, weaknesses]
     when: >-

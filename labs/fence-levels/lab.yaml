@@ -103,8 +103,8 @@ hints:
     when: resources('bmc-$node').exists(d, d.failed || size(d.machines) == 0)
     nudge: {ko: pcs status와 pcs stonith config에서 bmc-$node 장치를 확인합니다., en: Look at bmc-$node in pcs status and pcs stonith config.}
     diagnosis:
-      ko: 이 장치가 작동하지 않으면 펜싱이 항상 PDU로 넘어가므로, 주소와 계정을 바로잡습니다.
-      en: While this device doesn't work, all fencing falls back on the PDUs, so correct its address and login.
+      ko: bmc-$node 장치가 작동하지 않으면 펜싱이 항상 PDU로 넘어가므로, 주소와 계정을 바로잡습니다.
+      en: While bmc-$node doesn't work, all fencing falls back on the PDUs, so correct its address and login.
     command:
       machine: node1
       type: |-
@@ -180,8 +180,8 @@ hints:
   - goal: fencing
     nudge: {ko: PDU 없이 BMC만으로 펜싱할 수 있습니까?, en: Can a BMC fence without the PDUs?}
     diagnosis:
-      ko: 첫 레벨에는 그 노드의 BMC만 있어야 하고, 지연이 짧아야 합니다.
-      en: The first level must have only that node's BMC, with no long delay.
+      ko: 첫 레벨에는 대상 노드의 BMC만 있어야 하고, 지연이 짧아야 합니다.
+      en: The first level must have only the target node's BMC, with no long delay.
     command: {machine: node1, type: pcs stonith config}
 
 exam:

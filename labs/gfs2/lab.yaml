@@ -324,14 +324,14 @@ hints:
   - goal: [frozen, split]
     nudge: {ko: 한 노드가 빠지면 다른 노드의 마운트는 어떻게 됩니까?, en: What happens to the other nodes' mounts when one node is lost?}
     diagnosis:
-      ko: 그 노드가 펜싱될 때까지 기다렸다가, 클론이 interleave이면 재시작 없이 계속됩니다.
-      en: They wait until it is fenced, and go on without a restart if the clones are interleaved.
+      ko: 다른 노드의 마운트는 사라진 노드가 펜싱될 때까지 기다렸다가, 클론이 interleave이면 재시작 없이 계속됩니다.
+      en: The other mounts wait until a lost node is fenced, and go on without a restart if the clones are interleaved.
     command: {machine: node1, type: pcs resource config}
   - goal: unfenced
     nudge: {ko: 펜싱이 실패하면 DLM은 무엇을 해야 합니까?, en: What must the DLM do if fencing fails?}
     diagnosis:
-      ko: 기다려야 하므로, dlm.conf와 controld의 args 어디에서도 펜싱을 끄면 안 됩니다.
-      en: It must wait, so neither dlm.conf nor the args of controld may turn its fencing off.
+      ko: DLM은 펜싱을 기다려야 하므로, dlm.conf와 controld의 args 어디에서도 펜싱을 끄면 안 됩니다.
+      en: The DLM must wait for fencing, so neither dlm.conf nor the args of controld may turn its fencing off.
     command: {machine: node1, type: dlm_tool status; pcs resource config resource(controld)}
 
 exam:

@@ -69,7 +69,7 @@ hints:
   - goal: prevented
     when: meta('VirtualDomain', 'requires') in ['quorum', 'nothing']
     nudge: {ko: pcs resource config에서 메타 속성을 확인합니다., en: Check the meta attributes in pcs resource config.}
-    diagnosis: {ko: 이 리소스는 펜싱이 끝나기를 기다리지 않습니다., en: "This resource doesn't wait for fencing."}
+    diagnosis: {ko: 게스트의 리소스가 펜싱이 끝나기를 기다리지 않습니다., en: "The guest's resource doesn't wait for fencing."}
     command: {machine: node1, type: pcs resource meta resource(VirtualDomain) requires=fencing}
   - goal: prevented
     when: "!same(option('startup-fencing'), 'true')"

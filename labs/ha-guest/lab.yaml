@@ -92,13 +92,12 @@ hints:
       resources('VirtualDomain').map(r, r.parameters.config).exists(path, !inside(path, '/etc/libvirt')
       && file('$node', path).contains('<name>shop</name>') && !['node1', 'node2'].all(n, file(n, path).contains('<name>shop</name>')))
     nudge: &xml {ko: 두 노드에 게스트의 XML 파일이 있습니까?, en: Do both nodes have the guest's XML file?}
-    diagnosis: &not-copied {ko: 클러스터는 이 파일을 복사해 주지 않습니다., en: "The cluster doesn't copy this file."}
+    diagnosis: &not-copied {ko: 게스트의 XML 파일이 $node에만 있고 클러스터는 이를 복사해 주지 않습니다., en: "Only $node has the guest's XML file, and the cluster doesn't copy it."}
     command:
       machine: $node
       type: |-
-        xml=fact(parameter('VirtualDomain', 'config'))
-        ssh fact('$node' == 'node1' ? 'node2' : 'node1') mkdir -p $(dirname $xml)
-        scp $xml fact('$node' == 'node1' ? 'node2' : 'node1'):$xml
+        ssh fact('$node' == 'node1' ? 'node2' : 'node1') mkdir -p $(dirname fact(parameter('VirtualDomain', 'config')))
+        scp fact(parameter('VirtualDomain', 'config')) fact(('$node' == 'node1' ? 'node2:' : 'node1:') + parameter('VirtualDomain', 'config'))
         pcs resource refresh
   - goal: managed
     each: *nodes
@@ -118,8 +117,8 @@ hints:
       !file(n, size(resources('VirtualDomain')) > 0 ? parameter('VirtualDomain', 'config') : '/etc/pacemaker/shop.xml').contains('<name>shop</name>'))
     nudge: *xml
     diagnosis:
-      ko: 두 노드 모두에 파일이 필요하므로, 게스트의 정의를 /etc/pacemaker/shop.xml에 저장해 사용합니다.
-      en: Both nodes need the file, so save the guest's definition as /etc/pacemaker/shop.xml and use that.
+      ko: 두 노드 모두에 XML 파일이 필요하므로, 게스트의 정의를 /etc/pacemaker/shop.xml에 저장해 사용합니다.
+      en: Both nodes need an XML file, so save the guest's definition as /etc/pacemaker/shop.xml and use that.
     command:
       machine: $node
       type: |-
@@ -136,7 +135,7 @@ hints:
       [file('$node', '/etc/crontab'), files('$node', '/etc/cron.d'), files('$node', '/var/spool/cron'), files('$node', '/etc/rc.d'), files('$node', '/etc/systemd/system')]
       .exists(text, text.matches('(^|\\n)[^#\\n]*virsh .*(create|start) '))
     nudge: {ko: $node의 /etc와 /var/spool/cron에서 virsh를 검색합니다., en: Search /etc and /var/spool/cron on $node for virsh.}
-    diagnosis: {ko: 이 명령은 게스트가 다른 노드에서 실행 중이어도 하나 더 시작합니다., en: That command starts a second copy while the guest runs on the other node.}
+    diagnosis: {ko: cron이나 부팅 때의 virsh 명령은 게스트가 다른 노드에서 실행 중이어도 하나 더 시작합니다., en: A virsh command in cron or at boot starts a second copy while the guest runs on the other node.}
     command:
       machine: $node
       type: grep -rls virsh /etc/crontab /etc/cron.d /var/spool/cron /etc/rc.d /etc/systemd/system | xargs sed -Ei '/virsh .*(create|start) /s/^/#/'
@@ -174,8 +173,8 @@ hints:
   - goal: intact
     nudge: {ko: 게스트가 두 노드에서 동시에 실행된 적이 있습니까?, en: Has the guest ever run on both nodes at once?}
     diagnosis:
-      ko: 그랬다면 디스크가 손상되었으므로 되돌리고, 아니면 스토리지를 확인하고 재시작합니다.
-      en: If so its disk is damaged, so go back; otherwise check its storage and restart it.
+      ko: 게스트가 두 노드에서 동시에 실행되었다면 디스크가 손상되었으므로 되돌리고, 아니면 스토리지를 확인하고 재시작합니다.
+      en: If the guest ever ran on both nodes its disk is damaged, so go back; otherwise check its storage and restart it.
     command: {machine: node1, type: pcs status --full}
   - goal: maintenance
     each: [node1, node2]
@@ -187,6 +186,14 @@ hints:
       ko: 게스트가 $node 쪽으로 옮겨 올 때 쓰는 포트가 모두 열려 있지는 않습니다.
       en: Not all ports for a migration to $node are open for good.
     command: {machine: $node, type: firewall-cmd --permanent --add-port=49152-49215/tcp; firewall-cmd --reload}
+  - goal: weaknesses
+    each: *nodes
+    when: machines.$node.running && !(machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled)
+    nudge: {ko: $node에서 systemctl status firewalld 출력을 확인합니다., en: Check systemctl status firewalld on $node.}
+    diagnosis: {ko: 방화벽을 켜고 마이그레이션 포트를 엽니다., en: 'Turn the firewall on, and open the migration ports.'}
+    command:
+      machine: $node
+      type: systemctl enable --now firewalld; firewall-cmd --permanent --add-port=49152-49215/tcp; firewall-cmd --reload
   - goal: [failure, weaknesses]
     when: >-
       resources('VirtualDomain').exists(r, !r.operations.exists(op, op.name == 'monitor' && seconds(op.interval) > 0
@@ -201,14 +208,14 @@ hints:
   - goal: maintenance
     nudge: {ko: 게스트는 양방향 모두 재부팅 없이 옮겨 갈 수 있습니까?, en: Can the guest move in both directions without a reboot?}
     diagnosis:
-      ko: allow-migrate=true와, 양방향의 SSH 키와 마이그레이션 포트가 필요합니다.
-      en: That takes allow-migrate=true, and SSH keys and migration ports both ways.
+      ko: 라이브 마이그레이션에는 allow-migrate=true와, 양방향의 SSH 키와 마이그레이션 포트가 필요합니다.
+      en: A live migration takes allow-migrate=true, and SSH keys and migration ports both ways.
     command: {machine: node1, type: pcs resource config resource(VirtualDomain)}
   - goal: failure
     nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
     diagnosis:
       ko: 두 노드에 같은 XML 파일이 있어야 하고, monitor가 죽은 게스트를 곧 발견해야 합니다.
-      en: Both need the same XML file, and a monitor must soon find a dead guest.
+      en: Both nodes need the same XML file, and a monitor must soon find a dead guest.
     command: {machine: node1, type: pcs resource config resource(VirtualDomain)}
 
 promises:

@@ -340,7 +340,7 @@ hints:
     nudge: {ko: 네트워크가 돌아오면 세션은 어떻게 됩니까?, en: What happens to a session when its network returns?}
     diagnosis:
       ko: 세션은 같은 이름으로 같은 포털에 다시 로그인하므로, ACL과 방화벽이 여전히 허용해야 합니다.
-      en: It logs in again under the same name, which the ACL and the firewall must still admit.
+      en: A session logs in again under the same name, which the ACL and the firewall must still admit.
     command: {machine: node2, type: iscsiadm -m session -P 1}
 
 exam:

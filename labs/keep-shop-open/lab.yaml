@@ -133,7 +133,7 @@ hints:
   - goal: open
     when: machines.node1.cluster.configured && machines.node1.cluster.dc == ''
     nudge: {ko: 클러스터가 아직 시작하는 중입니다., en: The cluster is still starting.}
-    diagnosis: {ko: DC가 선출되어야 리소스가 시작됩니다., en: It starts no resource until it has elected a DC.}
+    diagnosis: {ko: DC가 선출되어야 리소스가 시작됩니다., en: The cluster starts no resource until it has elected a DC.}
     command: {machine: host, type: sleep 60}
   - goal: open
     each: &pair [node1, node2]
@@ -186,7 +186,7 @@ hints:
       size(resources('Filesystem')) == 0 && !(runs('apache|httpd') in ['', 'node1']) &&
       file(runs('apache|httpd'), '/var/lib/pgsql/data/PG_VERSION') == '' && file(runs('apache|httpd'), '/var/www/html/index.php').contains("'dbname=shop'")
     nudge: {ko: 웹 서버는 어느 노드에서 실행되고 주문은 어디에 있습니까?, en: 'Where does the web server run, and where are the orders?'}
-    diagnosis: {ko: 그 노드에는 주문이 없으므로 쇼핑몰은 아직 node1에서 실행해야 합니다., en: 'That node has no orders, so for now the shop must run on node1.'}
+    diagnosis: {ko: 웹 서버가 있는 노드에는 주문이 없으므로 쇼핑몰은 아직 node1에서 실행해야 합니다., en: 'The node of the web server has no orders, so for now the shop must run on node1.'}
     command: {machine: node1, type: pcs constraint location resource(apache|httpd) prefers node1=1000; pcs resource cleanup; sleep 20}
   - goal: open
     when: >-
@@ -205,7 +205,7 @@ hints:
       resources('Filesystem').exists(r, r.parameters.device.startsWith('/dev/')) &&
       ['node1', 'node2', 'node3', 'node4'].all(n, emptyDisks(n) && !file(n, '/etc/target/saveconfig.json').contains('fileio'))
     nudge: {ko: 새 디스크에 주문이 있습니까?, en: Does the new disk have the orders?}
-    diagnosis: {ko: 그 디스크에는 파일이 하나도 없습니다. 주문을 복사할 때까지는 node1의 시스템 디스크를 씁니다., en: "It has no files at all. Use node1's system disk until you have copied the orders."}
+    diagnosis: {ko: 새 디스크에는 파일이 하나도 없습니다. 주문을 복사할 때까지는 node1의 시스템 디스크를 씁니다., en: "The new disk has no files at all. Use node1's system disk until you have copied the orders."}
     command: {machine: node1, type: pcs resource delete resource(Filesystem) && pcs resource cleanup && sleep 30}
   - goal: open
     when: >-
@@ -303,7 +303,7 @@ hints:
     when: >-
       resources('pgsql').exists(r, size(r.promoted) == 1 && !('$node' in r.running)) && label('$node', '/var/lib/pgsql/tmp/PGSQL.lock') != ''
     nudge: {ko: $node의 대기 서버는 실행 중입니까?, en: Is the standby on $node running?}
-    diagnosis: {ko: 이전 주 서버는 잠금 파일 때문에 합류하지 못합니다. 지금의 주 서버에서 다시 복사합니다. 이전 데이터는 다른 이름으로 남겨 둡니다., en: 'Its lock file keeps a former primary out. Copy the present primary afresh, and keep the old data under another name.'}
+    diagnosis: {ko: 이전 주 서버는 잠금 파일 때문에 합류하지 못합니다. 지금의 주 서버에서 다시 복사합니다. 이전 데이터는 다른 이름으로 남겨 둡니다., en: 'A lock file keeps a former primary out. Copy the present primary afresh, and keep the old data under another name.'}
     command:
       machine: $node
       type: |-
@@ -378,7 +378,7 @@ hints:
   - goal: power-cut
     when: files('node1', '/etc/NetworkManager/system-connections').contains('192.168.90.200')
     nudge: {ko: node1은 부팅할 때 어떤 주소를 올립니까?, en: Which addresses does node1 bring up at boot?}
-    diagnosis: {ko: 연결에 쇼핑몰의 주소가 남아 있어서 두 머신이 같은 주소를 갖게 됩니다., en: "Its connection still has the shop's address, so two machines would answer there."}
+    diagnosis: {ko: node1의 연결에 쇼핑몰의 주소가 남아 있어서 두 머신이 같은 주소를 갖게 됩니다., en: "A connection of node1 still has the shop's address, so two machines would answer there."}
     command: {machine: node1, type: nmcli connection modify eth0 -ipv4.addresses 192.168.90.200/24; nmcli connection up eth0; sleep 20}
   - goal: power-cut
     when: >-
@@ -467,13 +467,12 @@ hints:
     command:
       machine: node1
       type: |-
-        disk=$(drbdadm sh-dev fact(parameter('drbd', 'drbd_resource')))
-        blkid $disk || mkfs.xfs $disk
-        mount $disk /mnt &&
+        blkid $(drbdadm sh-dev fact(parameter('drbd', 'drbd_resource'))) || mkfs.xfs $(drbdadm sh-dev fact(parameter('drbd', 'drbd_resource')))
+        mount $(drbdadm sh-dev fact(parameter('drbd', 'drbd_resource'))) /mnt &&
         pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
         { test -e /mnt/PG_VERSION || cp -a /var/lib/pgsql/data/. /mnt/; } &&
         umount /mnt &&
-        pcs resource create fs Filesystem device=$disk directory=/var/lib/pgsql/data fstype=xfs --group fact(resource('apache|httpd').parents[0]) --before resource(postgresql|pgsql) &&
+        pcs resource create fs Filesystem device=$(drbdadm sh-dev fact(parameter('drbd', 'drbd_resource'))) directory=/var/lib/pgsql/data fstype=xfs --group fact(resource('apache|httpd').parents[0]) --before resource(postgresql|pgsql) &&
         pcs constraint colocation add fact(resource('apache|httpd').parents[0]) with Promoted fact(resource('drbd').parents[0]) &&
         pcs constraint order promote fact(resource('drbd').parents[0]) then start fact(resource('apache|httpd').parents[0])
         pcs resource enable fact(resource('apache|httpd').parents[0]) --wait
@@ -513,13 +512,12 @@ hints:
     command:
       machine: node1
       type: |-
-        disk=$(ls /dev/disk/by-path/*-lun-? | head -1)
-        blkid $disk || mkfs.xfs $disk
-        mount $disk /mnt &&
+        blkid $(ls /dev/disk/by-path/*-lun-? | head -1) || mkfs.xfs $(ls /dev/disk/by-path/*-lun-? | head -1)
+        mount $(ls /dev/disk/by-path/*-lun-? | head -1) /mnt &&
         pcs resource disable fact(resource('apache|httpd').parents[0]) --wait &&
         { test -e /mnt/PG_VERSION || cp -a /var/lib/pgsql/data/. /mnt/; } &&
         umount /mnt &&
-        pcs resource create fs Filesystem device=$disk directory=/var/lib/pgsql/data fstype=xfs --group fact(resource('apache|httpd').parents[0]) --before resource(postgresql|pgsql) &&
+        pcs resource create fs Filesystem device=$(ls /dev/disk/by-path/*-lun-? | head -1) directory=/var/lib/pgsql/data fstype=xfs --group fact(resource('apache|httpd').parents[0]) --before resource(postgresql|pgsql) &&
         pcs resource enable fact(resource('apache|httpd').parents[0]) --wait
   - goal: power-cut
     when: >-
@@ -783,7 +781,7 @@ hints:
     nudge: &stale-idea {ko: 복제가 끊기면 한쪽 사본이 뒤처집니다. 클러스터는 그것을 압니까?, en: 'Once replication is cut, one copy falls behind. Does the cluster know?'}
     diagnosis:
       ko: $node에는 뒤처진 사본의 승격을 막는 정책이 없으며, 이 명령은 global_common.conf를 /root에 복사해 두고 새로 씁니다.
-      en: $node has no policy that bars that copy from promotion; this copies global_common.conf to /root and rewrites it.
+      en: $node has no policy that bars a stale copy from promotion; this copies global_common.conf to /root and rewrites it.
     command:
       machine: $node
       type: |-
@@ -801,7 +799,7 @@ hints:
   - goal: stale-copy
     when: machines.node1.initiator.disks != [] && size(resources('iSCSITarget')) > 0 && resources('Filesystem').exists(r, !('failure-timeout' in r.meta))
     nudge: {ko: 타깃은 최신 사본이 돌아올 때까지 기다립니다. 그동안 쇼핑몰의 리소스는 어떻게 됩니까?, en: The target waits for its good copy. What happens to the shop's resources meanwhile?}
-    diagnosis: {ko: 디스크가 없어서 시작에 실패하면 클러스터는 다시 시도하지 않습니다. 실패 기록이 만료되게 합니다., en: "They fail to start without their disk, and the cluster doesn't try again. Let failures expire."}
+    diagnosis: {ko: 리소스가 디스크가 없어서 시작에 실패하면 클러스터는 다시 시도하지 않습니다. 실패 기록이 만료되게 합니다., en: "The resources fail to start without their disk, and the cluster doesn't try again. Let failures expire."}
     command: {machine: node1, type: pcs resource defaults update failure-timeout=20s}
   - goal: stale-copy
     each: *all

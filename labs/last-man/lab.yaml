@@ -108,7 +108,7 @@ hints:
       machines.$node.cluster.running && ['last_man_standing', 'auto_tie_breaker'].exists(option, !(option in machines.$node.cluster.quorumOptions)
       && file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*' + option + r':\s*1'))
     nudge: {ko: $node에서 corosync-quorumtool의 Flags를 확인합니다., en: Check the Flags line of corosync-quorumtool on $node.}
-    diagnosis: {ko: corosync는 이 옵션들을 시작할 때 읽습니다. 클러스터를 다시 시작합니다., en: corosync reads these options when it starts. Restart the cluster.}
+    diagnosis: {ko: corosync는 쿼럼 옵션을 시작할 때 읽습니다. 클러스터를 다시 시작합니다., en: corosync reads quorum options when it starts. Restart the cluster.}
     command: {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
   - goal: running
     nudge: {ko: pcs status를 확인합니다., en: Check pcs status.}
@@ -149,8 +149,8 @@ hints:
   - goal: [one-by-one, at-once, any-node]
     nudge: {ko: 노드가 빠질 때마다 Expected votes는 어떻게 바뀝니까?, en: How do the expected votes change as nodes fail?}
     diagnosis:
-      ko: 쿼럼이 남아 있을 때만 잠시 뒤에 줄어들며, 노드마다 한 표여야 합니다.
-      en: They fall after a short wait and only while quorum lasts, with one vote for each node.
+      ko: 예상 표 수는 쿼럼이 남아 있을 때만 잠시 뒤에 줄어들며, 노드마다 한 표여야 합니다.
+      en: The expected votes fall after a short wait and only while quorum lasts, with one vote for each node.
     command: {machine: node1, type: pcs quorum status}
 
 exam:

@@ -172,7 +172,7 @@ hints:
     nudge: {ko: 혼자 부팅한 node1은 쿼럼을 갖습니까?, en: Does node1 have quorum when it boots alone?}
     diagnosis:
       ko: node1의 corosync.conf에 two_node가 있고 wait_for_all이 꺼져 있지 않아야 기다립니다.
-      en: It waits only if its corosync.conf has two_node, and wait_for_all isn't off.
+      en: node1 waits for its peer only if its corosync.conf has two_node, and wait_for_all isn't off.
     command: {machine: node2, type: pcs quorum config}
   - goal: reunited
     nudge: {ko: 네트워크가 돌아오면 node1은 스스로 합류합니까?, en: Does node1 rejoin by itself once the network is back?}

@@ -76,11 +76,11 @@ hints:
     command: {machine: node1, type: 'pcs resource clone resource(ocf:pacemaker:ping)'}
   - goal: measure
     nudge: {ko: pcs resource config에서 host_list를 확인합니다., en: Check host_list in pcs resource config.}
-    diagnosis: {ko: 클라이언트와 같은 경로로 닿는 주소를 검사해야 합니다., en: It must check an address that is reached the same way as the clients.}
+    diagnosis: {ko: ping 리소스는 클라이언트와 같은 경로로 닿는 주소를 검사해야 합니다., en: The ping resource must check an address that is reached the same way as the clients.}
     command: {machine: node1, type: 'pcs resource update resource(ocf:pacemaker:ping) host_list=192.168.90.1'}
   - goal: predict
     nudge: {ko: 게이트웨이가 응답하지 않으면 각 노드의 pingd는 얼마입니까?, en: What is pingd on each node while the gateway is silent?}
-    diagnosis: {ko: 두 노드 모두 0이 되어 web은 어디에서도 실행될 수 없습니다., en: 'It is 0 on both nodes, so web may run nowhere.'}
+    diagnosis: {ko: pingd가 두 노드 모두 0이 되어 web은 어디에서도 실행될 수 없습니다., en: 'pingd is 0 on both nodes, so web may run nowhere.'}
     command: {machine: node1, type: lab answer predict none}
   - goal: follow
     each: [node1, node2]

@@ -257,9 +257,8 @@ hints:
       machine: node3
       type: |-
         vgchange -ay ha_lvm_vg_sdc
-        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc
-        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved/. /mnt && umount /mnt
+        mount /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc &&
+        mount /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc /mnt && cp -a /root/saved/. /mnt && umount /mnt
   - goal: group
     when: >-
       'ha_lvm_vg_sdc' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_sdc'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -270,9 +269,8 @@ hints:
       machine: runs(LVM-activate for~ha_sdc_group)
       type: |-
         pcs resource disable resource(Filesystem for~ha_sdc_group) --wait=120 &&
-        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc &&
-        mount $lv /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved/. /mnt && umount /mnt &&
+        mount /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc /mnt && cp -a /mnt/. /root/saved && umount /mnt && mkfs.xfs -f /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc &&
+        mount /dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc /mnt && cp -a /root/saved/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem for~ha_sdc_group) fstype=xfs
         pcs resource enable resource(Filesystem for~ha_sdc_group) --wait=120
   - goal: group

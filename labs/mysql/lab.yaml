@@ -140,7 +140,7 @@ hints:
   - goal: address
     when: size(resources('mysql_vip ip=192.168.90.210')) == 0
     nudge: *config
-    diagnosis: {ko: ip는 서버의 bind-address와 같아야 합니다., en: Its ip must be the server's bind-address.}
+    diagnosis: {ko: mysql_vip의 ip는 서버의 bind-address와 같아야 합니다., en: The ip of mysql_vip must be the server's bind-address.}
     command: {machine: node3, type: pcs resource update mysql_vip ip=192.168.90.210}
   - goal: address
     when: runs('mysql_vip') == 'node3' && !('192.168.90.210/24' in machines.node3.cidrs.eth1)
@@ -172,7 +172,12 @@ hints:
     diagnosis:
       ko: 두 리소스를 한 노드에 두려면 점수가 INFINITY인 코로케이션이 필요합니다.
       en: Only a colocation with the score INFINITY keeps the two on one node.
-    command: {machine: node3, type: pcs constraint colocation add mysql_srv with mysql_vip score=INFINITY --force}
+    command:
+      machine: node3
+      # pcs takes a second colocation of the same two for a duplicate.
+      type: >-
+        pcs constraint colocation add mysql_srv with mysql_vip
+        fact(cib('node3', "//rsc_colocation[@rsc='mysql_srv']") ? 'score=INFINITY --force' : 'score=INFINITY')
   - goal: service
     when: cib('node3', "//group/*[@id='mysql_srv']/following-sibling::*[@id='mysql_vip']")
     nudge: *config
@@ -219,7 +224,7 @@ hints:
       file('node2', '/etc/my.cnf.d/cluster.cnf') != ''
       && cib('node3', "//node_state[@uname='node2.example.com']//nvpair[starts-with(@name, 'fail-count-mysql') and @value='INFINITY']")
     nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
-    diagnosis: {ko: 실패 기록을 지우기 전에는 그 노드에서 다시 시도하지 않습니다., en: The cluster does not try that node again until you clean up the failure.}
+    diagnosis: {ko: 실패 기록을 지우기 전에는 실패한 노드에서 다시 시도하지 않습니다., en: The cluster does not try a failed node again until you clean up the failure.}
     command: {machine: node3, type: pcs resource cleanup}
   - goal: second
     each: [node2]

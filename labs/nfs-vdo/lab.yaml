@@ -200,9 +200,8 @@ hints:
       machine: node3
       type: |-
         vgchange -ay ha_lvm_vg_vdo
-        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo
-        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt
+        mount /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo &&
+        mount /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt
   - goal: group
     when: >-
       'ha_lvm_vg_vdo' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_vdo'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -213,9 +212,8 @@ hints:
       machine: runs(LVM-activate for~vdo_group)
       type: |-
         pcs resource disable resource(Filesystem for~vdo_group) --wait=120 &&
-        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo &&
-        mount $lv /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt &&
+        mount /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo /mnt && cp -a /mnt/. /root/saved-vdo && umount /mnt && mkfs.xfs -f /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo &&
+        mount /dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo /mnt && cp -a /root/saved-vdo/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem for~vdo_group) fstype=xfs
         pcs resource enable resource(Filesystem for~vdo_group) --wait=120
   - goal: group

@@ -282,8 +282,8 @@ hints:
   - goal: node4-reboot
     nudge: {ko: node4의 설정 가운데 재부팅하면 사라지는 것은 무엇입니까?, en: Which of node4's settings does a reboot lose?}
     diagnosis:
-      ko: 주소와 호스트 이름, 방화벽 규칙이 영구적이고, 서비스가 enable되어 있어야 합니다.
-      en: Its address, host name and firewall rules must be permanent, and the services enabled.
+      ko: node4의 주소와 호스트 이름, 방화벽 규칙이 영구적이고, 서비스가 enable되어 있어야 합니다.
+      en: The address, host name and firewall rules of node4 must be permanent, and the services enabled.
     command: {machine: node4, type: nmcli con; firewall-cmd --permanent --list-all}
 
 promises:

@@ -211,7 +211,7 @@ hints:
     nudge: {ko: 에이전트는 자기 stockd를 어떻게 알아봅니까?, en: How does the agent recognize its own stockd?}
     diagnosis:
       ko: 파라미터로 받은 pid 파일의 번호가 그 파일로 시작한 stockd인지 확인해야 합니다.
-      en: It must check that its own pid file names a stockd that was started with that file.
+      en: The agent must check that its own pid file names a stockd that was started with that file.
     command: {machine: node1, type: cat /usr/lib/ocf/resource.d/local/stock}
   - goal: [no-program, no-data, wrong-port]
     nudge: {ko: 설치 상태와 파라미터는 어느 작업에서 검사합니까?, en: Which action checks the installation and the parameters?}
@@ -234,8 +234,8 @@ hints:
   - goal: failover
     nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
     diagnosis:
-      ko: 실행 가능한 같은 에이전트와 데이터 파일, 열린 포트가 그 노드에도 있어야 합니다.
-      en: It needs the same executable agent, the data file and an open port.
+      ko: 실행 가능한 같은 에이전트와 데이터 파일, 열린 포트가 모든 노드에 있어야 합니다.
+      en: Every node needs the same executable agent, the data file and an open port.
     command: {machine: node2, type: pcs status --full}
 
 # The student is shown a probe's first line, so each keeps only the mistake and the verdict.

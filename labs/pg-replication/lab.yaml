@@ -163,8 +163,8 @@ hints:
     when: resources('pgsql').exists(r, size(r.promoted) == 1) && runs('pgsql') != '$node'
     nudge: {ko: pcs status에서 $node의 실패 이유를 읽습니다., en: Read in pcs status why $node failed.}
     diagnosis:
-      ko: 이 노드의 데이터를 현재 프라이머리의 사본으로 교체하고, 잠금 파일과 실패 기록을 지웁니다.
-      en: Replace this node's data by a copy of the current primary, and clear the lock file and failure.
+      ko: $node의 데이터를 현재 프라이머리의 사본으로 교체하고, 잠금 파일과 실패 기록을 지웁니다.
+      en: Replace the data on $node by a copy of the current primary, and clear the lock file and failure.
     command:
       machine: $node
       type: |-
@@ -180,8 +180,8 @@ hints:
   - goal: device
     nudge: {ko: 빈 파일로 시작한 CIB를 적용했습니까?, en: Did you push a CIB that began as an empty file?}
     diagnosis:
-      ko: 그러면 기존 구성이 지워지므로, 되돌린 뒤 pcs cluster cib로 시작합니다.
-      en: That erases the configuration, so go back and begin with pcs cluster cib.
+      ko: 빈 파일에서 시작한 CIB를 적용하면 기존 구성이 지워지므로, 되돌린 뒤 pcs cluster cib로 시작합니다.
+      en: Pushing a CIB that began empty erases the configuration, so go back and begin with pcs cluster cib.
     command: {machine: node1, type: pcs config}
   - goal: [power, blackout, weaknesses]
     each: [node1, node2]
@@ -202,8 +202,8 @@ hints:
   - goal: [power, blackout]
     nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}
     diagnosis:
-      ko: 동기 스탠바이와 두 역할의 monitor, Promoted 역할을 따르는 가상 IP가 필요합니다.
-      en: It takes a synchronous standby, a monitor for each role, and an address that follows the Promoted one.
+      ko: 넘겨받으려면 동기 스탠바이와 두 역할의 monitor, Promoted 역할을 따르는 가상 IP가 필요합니다.
+      en: A takeover needs a synchronous standby, a monitor for each role, and an address that follows the Promoted one.
     command: {machine: node1, type: crm_mon -1A; pcs constraint}
 
 # The agent's lock file rightly keeps a primary that died from starting again. The promises allow for that.

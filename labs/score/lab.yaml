@@ -89,7 +89,7 @@ hints:
   - goal: priorities
     when: "!('B' in machines.node4.cluster.resources)"
     nudge: {ko: B가 아직 없습니다., en: B does not exist yet.}
-    diagnosis: {ko: A와 같은 에이전트를 쓰고 우선순위만 다르게 지정합니다., en: It uses the same agent as A with a different priority.}
+    diagnosis: {ko: B는 A와 같은 에이전트를 쓰고 우선순위만 다르게 지정합니다., en: B uses the same agent as A with a different priority.}
     command: {machine: node4, type: pcs resource create B ocf:pacemaker:Dummy meta priority=50}
   - goal: priorities
     nudge: {ko: pcs resource config A B를 확인합니다., en: Check pcs resource config A B.}
@@ -117,8 +117,17 @@ hints:
         pcs constraint location A prefers node1.example.com=100 node2.example.com=10 &&
         pcs constraint location B prefers node2.example.com=1000
   - goal: together
-    when: cib('node4', "//rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]")
+    when: cib('node4', "/cib/configuration/constraints[count(rsc_colocation) = 1]/rsc_colocation[@rsc='A' and @with-rsc='B']")
     nudge: &colocations {ko: pcs constraint colocation에서 어느 리소스가 어느 리소스를 따르는지 확인합니다., en: Check in pcs constraint colocation which resource follows which.}
+    diagnosis: {ko: 지금은 A가 B를 따르므로 제약 조건을 반대로 다시 만듭니다., en: 'A follows B now, so replace the constraint.'}
+    command:
+      machine: node4
+      type: |-
+        pcs constraint delete fact(cibValue('node4', '//rsc_colocation', 'id'))
+        pcs constraint colocation add B with A
+  - goal: together
+    when: cib('node4', "//rsc_colocation[@rsc='A' or @rsc='B' or .//resource_ref[@id='A' or @id='B']]")
+    nudge: *colocations
     diagnosis:
       ko: B가 INFINITY로 A를 따르는 제약 조건 하나만 필요하므로, 기존 것을 먼저 지웁니다.
       en: Only one constraint is needed, by which B follows A with INFINITY, so delete the others first.

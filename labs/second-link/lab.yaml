@@ -158,7 +158,7 @@ hints:
     nudge: {ko: 두 링크는 서로 다른 케이블을 씁니까?, en: Do the two links use different cables?}
     diagnosis:
       ko: 한 링크는 eth1에, 다른 링크는 eth2에 있어야 함께 끊기지 않습니다.
-      en: They fail separately only if one is on eth1 and the other on eth2.
+      en: The links fail separately only if one is on eth1 and the other on eth2.
     command: {machine: node1, type: corosync-cfgtool -s; ip -br addr}
   - goal: both
     nudge: {ko: 두 링크가 모두 응답하지 않으면 무엇이 서비스를 지킵니까?, en: What protects the service when both links are silent?}

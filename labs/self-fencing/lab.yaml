@@ -94,7 +94,7 @@ hints:
     command: {machine: node1, type: pcs property set stonith-enabled=true}
   - goal: trust
     nudge: {ko: pcs property에서 stonith-watchdog-timeout을 확인합니다., en: Check stonith-watchdog-timeout in pcs property.}
-    diagnosis: {ko: 이 값은 워치독 자체의 타임아웃보다 길어야 합니다. 보통 두 배로 설정합니다., en: It must be longer than the watchdog's own timeout. Twice that is usual.}
+    diagnosis: {ko: stonith-watchdog-timeout 값은 워치독 자체의 타임아웃보다 길어야 합니다. 보통 두 배로 설정합니다., en: stonith-watchdog-timeout must be longer than the watchdog's own timeout. Twice that is usual.}
     command: {machine: node1, type: pcs property set stonith-watchdog-timeout=fact(int(machines.node1.sbd.timeout) * 2)}
   - goal: service
     when: machines.node1.units.sbd.active && property('have-watchdog') != 'true'
@@ -120,8 +120,8 @@ hints:
   - goal: isolated
     nudge: {ko: 고립된 노드가 리셋되었다는 것을 다른 노드는 어떻게 압니까?, en: How do the others know that an isolated node has reset?}
     diagnosis:
-      ko: stonith-watchdog-timeout만큼 기다리므로, 워치독보다 길되 복구를 늦출 만큼 길면 안 됩니다.
-      en: They wait for stonith-watchdog-timeout, which must exceed the watchdog's but not by much.
+      ko: 다른 노드는 stonith-watchdog-timeout만큼 기다리므로, 워치독보다 길되 복구를 늦출 만큼 길면 안 됩니다.
+      en: The other nodes wait for stonith-watchdog-timeout, which must exceed the watchdog's but not by much.
     command: {machine: node1, type: pcs stonith sbd config; pcs property}
   - goal: reboot
     nudge: {ko: 재부팅한 노드에서 sbd가 다시 시작됩니까?, en: Does sbd start again on a rebooted node?}

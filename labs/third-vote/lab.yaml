@@ -136,11 +136,22 @@ hints:
       en: On $node, compare firewall-cmd --list-all with and without --permanent.
     diagnosis: {ko: 영구 설정에 없는 규칙이 있어 재부팅하면 사라집니다., en: "A rule isn't permanent, so a reboot loses it."}
     command: {machine: $node, type: firewall-cmd --runtime-to-permanent}
+  - goal: [cut, device-reboots, weaknesses]
+    when: file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*host:\s*(node[12]\b|192\.168\.90\.1[12]0\b)')
+    nudge: {ko: pcs quorum config에서 host를 확인합니다., en: Check the host in pcs quorum config.}
+    diagnosis:
+      ko: 쿼럼 장치의 host가 클러스터 노드이므로, 장치를 제거하고 qdevice로 다시 추가합니다.
+      en: The quorum device's host is a cluster node, so remove the device, and add it again with qdevice.
+    command:
+      machine: node1
+      type: |-
+        pcs host auth -u hacluster -p centos qdevice.example.com && pcs quorum device remove &&
+        pcs quorum device add model net host=qdevice.example.com algorithm=ffsplit
   - goal: cut
     nudge: {ko: 두 노드가 끊기면 세 번째 표는 어느 쪽으로 갑니까?, en: Which side gets the third vote after a split?}
     diagnosis:
       ko: 두 노드 모두 쿼럼 장치에 연결되어 있어야 어느 쪽이든 쿼럼을 얻을 수 있습니다.
-      en: Either can be the majority only if both are connected to the quorum device.
+      en: Either node can be the majority only if both are connected to the quorum device.
     command: {machine: qdevice, type: pcs qdevice status net}
   - goal: device-reboots
     nudge: {ko: 재부팅한 뒤에도 세 번째 표가 돌아옵니까?, en: Does the third vote return after a reboot?}

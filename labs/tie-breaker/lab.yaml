@@ -90,7 +90,7 @@ hints:
       machines.$node.cluster.running && !('auto_tie_breaker' in machines.$node.cluster.quorumOptions)
       && file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
     nudge: {ko: $node에서 corosync-quorumtool의 Flags를 확인합니다., en: Check the Flags line of corosync-quorumtool on $node.}
-    diagnosis: {ko: corosync는 이 옵션을 시작할 때 읽습니다. 클러스터를 다시 시작합니다., en: corosync reads this option when it starts. Restart the cluster.}
+    diagnosis: {ko: corosync는 auto_tie_breaker 옵션을 시작할 때 읽습니다. 클러스터를 다시 시작합니다., en: corosync reads auto_tie_breaker when it starts. Restart the cluster.}
     command: {machine: node1, type: pcs cluster stop --all && pcs cluster start --all --wait=120}
   - goal: running
     nudge: {ko: pcs status를 확인합니다., en: Check pcs status.}

@@ -145,7 +145,7 @@ hints:
       type: >-
         pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos
         pcmk_host_map='node1.example.com:node1;node2.example.com:node2' pcmk_delay_base='node1.example.com:5s;node2.example.com:0s'
-  - goal: fencing
+  - goal: [fencing, web-failover, database-failover, weaknesses]
     when: resources('fence_virsh').exists(r, 'password' in r.parameters && r.parameters.password != 'centos')
     nudge: *stonith
     diagnosis: {ko: 펜스 장치의 암호가 하이퍼바이저의 root 암호와 다릅니다., en: A fence device's password isn't root's on the hypervisor.}
@@ -154,7 +154,7 @@ hints:
       type: >-
         pcs stonith update fact(resources('fence_virsh').filter(r, r.parameters.password != 'centos')[0].id) password=centos;
         pcs stonith cleanup
-  - goal: fencing
+  - goal: [fencing, web-failover, database-failover, weaknesses]
     when: >-
       size(resources('stonith')) == 1 && size(resources('fence_virsh')) > 0
       && !['node1', 'node2'].all(n, fenceDevices(n).exists(device, device.plug == n))

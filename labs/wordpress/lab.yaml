@@ -256,7 +256,7 @@ hints:
   - goal: operator
     when: "!['node1', 'node2', 'node3'].all(n, inGroup(n, 'operator', 'haclient') && password(n, 'operator', 'centos'))"
     nudge: {ko: 각 노드에서 id operator를 실행합니다., en: Run id operator on each node.}
-    diagnosis: {ko: operator는 CentOS에 이미 있는 계정입니다. 노드마다 그룹과 암호를 지정합니다., en: CentOS already has this account. Give it the group and a password on each node.}
+    diagnosis: {ko: operator는 CentOS에 이미 있는 계정입니다. 노드마다 그룹과 암호를 지정합니다., en: CentOS already has the account operator. Give it the group and a password on each node.}
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'usermod -aG haclient operator; echo centos | passwd --stdin operator'; done"}
   - goal: operator
     when: >-
@@ -319,7 +319,7 @@ hints:
     each: *nodes
     when: machines.$node.units.httpd.enabled || machines.$node.units.mariadb.enabled
     nudge: {ko: $node에서 systemctl is-enabled httpd mariadb를 실행합니다., en: Run systemctl is-enabled httpd mariadb on $node.}
-    diagnosis: {ko: 이 두 서비스는 클러스터만 시작해야 합니다., en: Only the cluster may start these two services.}
+    diagnosis: {ko: httpd와 mariadb는 클러스터만 시작해야 합니다., en: Only the cluster may start httpd and mariadb.}
     command: {machine: $node, type: systemctl disable --now httpd mariadb}
   - goal: servers
     when: "!['node1', 'node2', 'node3'].all(n, allows(n, '192.168.90.140', 80))"
@@ -388,9 +388,8 @@ hints:
       machine: node1
       type: |-
         vgchange -ay wp-vg
-        lv=/dev/wp-vg/wp-lv
-        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt
+        mount /dev/wp-vg/wp-lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f /dev/wp-vg/wp-lv &&
+        mount /dev/wp-vg/wp-lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt
   - goal: volume
     when: >-
       'wp-vg' in lvm('node1').vgs && [lvm('node1').vgs['wp-vg'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
@@ -401,9 +400,8 @@ hints:
       machine: runs(LVM-activate)
       type: |-
         pcs resource disable resource(Filesystem) --wait=120 &&
-        lv=/dev/wp-vg/wp-lv &&
-        mount $lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f $lv &&
-        mount $lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt &&
+        mount /dev/wp-vg/wp-lv /mnt && cp -a /mnt/. /root/saved-wp && umount /mnt && mkfs.xfs -f /dev/wp-vg/wp-lv &&
+        mount /dev/wp-vg/wp-lv /mnt && cp -a /root/saved-wp/. /mnt && umount /mnt &&
         pcs resource update resource(Filesystem) fstype=xfs
         pcs resource enable resource(Filesystem) --wait=120
   - goal: volume
@@ -610,8 +608,8 @@ hints:
   - goal: return
     nudge: {ko: 돌아온 노드가 그룹을 다시 가져갈 이유가 있습니까?, en: Has the returning node any reason to take the group back?}
     diagnosis:
-      ko: 그 노드는 스스로 합류해야 하고, 그 위치 점수는 그룹의 stickiness보다 작아야 합니다.
-      en: It must rejoin by itself, with a location score below the group's stickiness.
+      ko: 돌아온 노드는 스스로 합류해야 하고, 그 위치 점수는 그룹의 stickiness보다 작아야 합니다.
+      en: A returning node must rejoin by itself, with a location score below the group's stickiness.
     command: {machine: node1, type: crm_simulate -sL}
   - goal: power
     nudge: {ko: 다른 노드가 넘겨받으려면 무엇이 필요합니까?, en: What does another node need in order to take over?}

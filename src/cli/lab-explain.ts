@@ -12,5 +12,7 @@ export const explainLab = (args: readonly string[]): Promise<number> =>
     const explanation = question && (await explain(replay, question, { present, checksRepair: isJson }));
 
     const lines = explanation ? reportOf(explanation, language) : [MESSAGES.nothingFails[language]];
+    // An optional goal is explained only once nothing else fails.
+    if (explanation?.subject.isOptional) lines[0] = `${MESSAGES.passed[language]} ${lines[0]}`;
     return { json: explanation, lines, status: explanation ? 1 : 0 };
   });

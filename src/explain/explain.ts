@@ -6,6 +6,7 @@ import { breachBehind } from './broken-invariant';
 import type { Explanation } from './explanation';
 import { explanationOf } from './explanation-of';
 import { type Inquiry, inquiryInto } from './inquiry';
+import { lostGoalOf } from './lost-goal';
 import { lossBehind } from './lost-orders';
 import { misconceptionBehind } from './misconception';
 import { withNextHint } from './next-hint';
@@ -31,14 +32,18 @@ export interface ExplainOptions {
   readonly checksRepair?: boolean;
 }
 
-/** The first thing that is wrong with a world: a required goal, a trial of the exam, or another goal that is no optional question. Null if nothing is. */
+/** The first thing that is wrong with a world: a goal that only undo brings back, a required goal, a trial of the exam, or another goal that is no optional question. Null if nothing is. */
 export async function firstQuestion(lab: Lab, world: World): Promise<Question | null> {
+  const lost = lostGoalOf(lab, world);
+  if (lost) return { goal: lost.id };
+
   const verdicts = await grade(lab, world);
   const unmet = lab.goals
     .filter((_, at) => verdicts[at]?.verdict !== 'met')
     .filter(({ level, question }) => level === 'required' || !question);
-  // An unanswered question says less about the work than any other goal.
-  const goal = unmet.find(({ level, question }) => level === 'required' && !question) ?? unmet[0];
+  const required = unmet.filter(({ level }) => level === 'required');
+  // An unanswered question says less about the work than any other required goal, or a trial.
+  const goal = required.find(({ question }) => !question) ?? required[0] ?? unmet[0];
   if (goal?.level === 'required' && !goal.question) return { goal: goal.id };
 
   for (const trial of lab.exam) if (await failureIn(trial, world)) return { trials: [trial.id] };

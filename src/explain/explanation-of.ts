@@ -1,5 +1,6 @@
 /** Turns what was seen and its cause into plain data. */
 import { distinctBy } from '../analysis/review/rule';
+import { isOptional } from '../lab/grading/optional-goal';
 import { joined, type Translated } from '../text/translated';
 import type { Blame } from './blame';
 import type { Card } from './card';
@@ -67,12 +68,17 @@ function cardOf({ world }: Inquiry, { heading, look }: Observation, blame?: Blam
 
 /** It has no hint yet. */
 export function explanationOf(inquiry: Inquiry, observation: Observation, blame?: Blame): Explanation {
-  const { subject } = inquiry;
+  const { work, subject } = inquiry;
 
   return {
     subject:
       'goal' in subject
-        ? { kind: 'goal', id: subject.goal.id, title: subject.goal.text }
+        ? {
+            kind: 'goal',
+            id: subject.goal.id,
+            title: subject.goal.text,
+            ...(isOptional(work.lab, subject.goal) && { isOptional: true }),
+          }
         : { kind: 'trial', id: subject.trial.id, title: subject.trial.title },
     seen: observation.seen,
     look: observation.look,

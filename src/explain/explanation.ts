@@ -27,7 +27,13 @@ export interface Cause {
 
 /** Plain data, which a worker can send and `--json` prints. */
 export interface Explanation {
-  readonly subject: { readonly kind: 'goal' | 'trial'; readonly id: string; readonly title: Translated };
+  readonly subject: {
+    readonly kind: 'goal' | 'trial';
+    readonly id: string;
+    readonly title: Translated;
+    /** The lab can be passed without this goal. */
+    readonly isOptional?: true;
+  };
   readonly seen: Translated;
   /** A command that shows it. */
   readonly look?: Command;

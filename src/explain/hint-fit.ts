@@ -61,19 +61,21 @@ export async function keepsDiagnosis({ failure, graded }: Inquiry, after: World)
 export type Bearing = 'told' | 'partial' | undefined;
 
 export async function bearingOf(
-  command: Command,
+  commands: readonly Command[],
   explanation: Explanation,
   inquiry: Inquiry,
   world: World,
 ): Promise<Bearing> {
   const { cause, subject, cards } = explanation;
-  if (!cause) return undefined;
+  const [command] = commands;
+  if (!cause || !command) return undefined;
   if (cause.corrected.length > 0)
     return advisesWord(explanation) && appliesCorrection(command, cause) ? 'told' : undefined;
 
   const { work, check } = inquiry;
   const idea = misconceptionsIn(work.lab, world, subject).find(({ text }) => text.en === cards[0]?.rule?.en);
-  const after = await tried(work.lab, world, command);
+  let after: World | null = world;
+  for (const each of commands) after &&= await tried(work.lab, after, each);
   if (!after) return undefined;
   if (idea && !idea.isIn(after)) return lineCount(command) <= TOLD_LINES_MAX ? 'told' : undefined;
   if (isCostly(check) && !inquiry.failure.symptom) return undefined;

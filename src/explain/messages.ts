@@ -3,7 +3,7 @@ import type { Translated } from '../text/translated';
 export const MESSAGES = {
   sameOn: (machines: string): Translated => ({
     ko: `${machines}도 마찬가지입니다.`,
-    en: `The same goes for ${machines}.`,
+    en: `Same for ${machines}.`,
   }),
   inTest: ({ en, ko }: Translated): Translated => ({
     ko: `테스트 중에 확인한 상태입니다. ${ko}`,
@@ -23,7 +23,7 @@ export const MESSAGES = {
     ko: `\`${word}\` 부분을 빼 보십시오.`,
     en: `Try it without \`${word}\`.`,
   }),
-  heldBefore: { ko: '이 줄을 실행하기 전까지는 지켜졌습니다.', en: 'It held until this line.' },
+  heldBefore: { ko: '이 줄을 실행하기 전까지는 목표를 지켰습니다.', en: 'The goal was met before this line.' },
   lostOrders: { ko: '주문 유실', en: 'lost orders' },
   lost: (orders: string): Translated => ({
     ko: `이 줄 때문에 다음 주문이 서비스의 모든 사본에서 사라졌습니다: ${orders}.`,
@@ -50,7 +50,6 @@ export const MESSAGES = {
   },
   comesFirst: { ko: '먼저 할 일이 있습니다.', en: 'Something else comes first.' },
   notEnough: { ko: '이 단계만으로는 해결되지 않습니다.', en: "This step alone won't fix it." },
-  run: { ko: '다음을 실행합니다.', en: 'Run this:' },
   erases: (name: string): Translated => ({
     ko: `주의: \`${name}\` 명령은 기존 내용을 지웁니다.`,
     en: `Caution: \`${name}\` erases what is there.`,
@@ -59,8 +58,17 @@ export const MESSAGES = {
     ko: '실행 취소로 이 줄 전까지 되돌릴 수 있습니다.',
     en: 'You can undo to before this line.',
   },
+  onlyUndo: {
+    ko: '명령으로는 고칠 수 없습니다. 이 줄 전까지 실행을 취소하십시오.',
+    en: 'No command repairs this. Undo to before this line.',
+  },
+  lostGoal: (goal: Translated): Translated => ({
+    ko: `다른 목표를 이미 어겼고, 명령으로는 고칠 수 없습니다: “${goal.ko}” 먼저 어기기 전까지 실행을 취소하거나 실습을 초기화하십시오.`,
+    en: `Another goal is broken, and no command repairs it: “${goal.en}” First undo to before that, or reset the lab.`,
+  }),
+  passed: { ko: '실습은 통과했습니다.', en: 'The lab is passed.' },
   look: ({ machine, text }: { machine: string; text: string }): Translated => ({
-    ko: `${machine}에서 \`${text}\` 명령으로 확인할 수 있습니다.`,
-    en: `To see it, run \`${text}\` on ${machine}.`,
+    ko: `${machine}에서 \`${text}\` 명령으로 확인합니다.`,
+    en: `See \`${text}\` on ${machine}.`,
   }),
 } as const;

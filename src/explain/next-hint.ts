@@ -7,9 +7,13 @@ import type { World } from '../world/world';
 import type { CardRepair } from './card';
 import type { Explanation } from './explanation';
 import { type Bearing, bearingOf, fitsSlip, keepsDiagnosis } from './hint-fit';
+import { hintForFinding } from './hint-for-finding';
 import { type Inquiry, inquiryInto } from './inquiry';
+import { lostGoalOf } from './lost-goal';
 import { MESSAGES } from './messages';
+import { onOtherMachines } from './other-machines';
 import { diagnosisOf } from './seen/diagnosis';
+import { namesIn } from './words/tokens';
 import { cameToRest } from './work/replay';
 
 /** The goals don't know of all that a student keeps on a disk. */
@@ -67,11 +71,11 @@ function cautionFor(commands: readonly Command[]): Translated | undefined {
 const sentences = (...texts: (Translated | undefined)[]) => joined(...texts.filter((each) => each !== undefined));
 
 function repairOf(
-  { nudge, diagnosis, command, instruction }: Advice,
+  { nudge, diagnosis, instruction }: Advice,
+  commands: readonly Command[],
   isForOther: boolean,
   bearing: Bearing,
 ): CardRepair {
-  const commands = command ? [command] : [];
   const caution = cautionFor(commands);
   if (isForOther) return { text: sentences(MESSAGES.comesFirst, diagnosis, instruction, caution), commands };
 
@@ -92,7 +96,8 @@ interface NextStep {
 async function nextStep(explanation: Explanation, inquiry: Inquiry, world: World): Promise<NextStep> {
   const { work, subject } = inquiry;
   const next = await withRestrictionFirst(await adviceOn(inquiry, world, explanation.subject.id), inquiry, world);
-  const advice = next && fitsSlip(next, explanation) ? next : null;
+  const closest = next && (await hintForFinding(next, inquiry, world));
+  const advice = closest && fitsSlip(closest, explanation) ? closest : null;
   const change = advice?.onlyLooks ? undefined : advice?.command;
 
   const weaknesses = 'trial' in subject && work.lab.hasHints ? subject.trial.weaknesses : undefined;
@@ -104,8 +109,44 @@ async function nextStep(explanation: Explanation, inquiry: Inquiry, world: World
   if (!advice) return { changes: [] };
 
   const isForOther = isForOtherGoal(advice, inquiry);
-  const bearing = change && !isForOther ? await bearingOf(change, explanation, inquiry, world) : undefined;
-  return { hint: repairOf(advice, isForOther, bearing), changes: change ? [change] : [] };
+  const more = change && !cautionFor([change]) ? await onOtherMachines(work.lab, world, advice) : [];
+  const commands = advice.command ? [advice.command, ...more] : [];
+  const bearing = change && !isForOther ? await bearingOf(commands, explanation, inquiry, world) : undefined;
+  return {
+    hint: repairOf(withMachinesOf(more, advice, explanation.seen), commands, isForOther, bearing),
+    changes: change ? commands : [],
+  };
+}
+
+/** A text that names the first machine would seem to be about that one alone. */
+function withMachinesOf(more: readonly Command[], advice: Advice, seen: Translated): Advice {
+  const { diagnosis, command } = advice;
+  const others = new Set(more.map(({ machine }) => machine)).difference(new Set([command?.machine]));
+  if (others.size === 0 || !namesIn(diagnosis.en).includes(command?.machine ?? '')) return advice;
+
+  const same = MESSAGES.sameOn([...others].join(', '));
+  return seen.en.includes(same.en) ? advice : { ...advice, diagnosis: joined(diagnosis, same) };
+}
+
+async function cardRepair(explanation: Explanation, inquiry: Inquiry, world: World): Promise<NextStep> {
+  const { cause, cards, subject } = explanation;
+  const { lab } = inquiry.work;
+  const undoBefore = cause?.undoBefore;
+
+  // Work that is handed in can't be undone, so each of its failures keeps its own hint.
+  const lost = inquiry.world.lab?.handedIn ? undefined : lostGoalOf(lab, world);
+  if (lost && lost.id !== subject.id)
+    return { hint: { text: MESSAGES.lostGoal(lost.text), commands: [] }, changes: [] };
+
+  // No command brings lost data back, or restores what had to hold at every moment.
+  const isInvariant = 'behaviour' in inquiry.check && inquiry.check.invariant !== undefined;
+  if (undoBefore && (isInvariant || cards[0]?.lines[0]?.losesData))
+    return { hint: { text: MESSAGES.onlyUndo, commands: [], undoBefore }, changes: [] };
+
+  const step = await nextStep(explanation, inquiry, world);
+  return undoBefore && step.changes.length === 0
+    ? { hint: { text: MESSAGES.undo, commands: [], undoBefore }, changes: [] }
+    : step;
 }
 
 export async function withNextHint(
@@ -113,19 +154,12 @@ export async function withNextHint(
   inquiry: Inquiry,
   checksRepair = false,
 ): Promise<Explanation> {
-  const { cause, cards } = explanation;
   const world = reopened(inquiry.world);
-  const undoBefore = cause?.undoBefore;
+  const { hint: repair, changes } = await cardRepair(explanation, inquiry, world);
 
-  // No command brings lost data back, or restores what had to hold at every moment.
-  const isInvariant = 'behaviour' in inquiry.check && inquiry.check.invariant !== undefined;
-  const isLost = undoBefore && (isInvariant || cards[0]?.lines[0]?.losesData);
-  const { hint, changes }: NextStep = isLost ? { changes: [] } : await nextStep(explanation, inquiry, world);
-
-  const repair = undoBefore && changes.length === 0 ? { text: MESSAGES.undo, commands: [], undoBefore } : hint;
   return {
     ...explanation,
-    cards: cards.map((card) => ({ ...card, repair })),
+    cards: explanation.cards.map((card) => ({ ...card, repair })),
     repair: repair?.commands.length ? repair.commands : null,
     ...(checksRepair && { isRepaired: await isRepairedBy(changes, inquiry, world) }),
   };

@@ -7,6 +7,7 @@ import { MESSAGES } from './messages';
 
 const LABELS = {
   goal: { ko: '달성하지 못한 목표', en: 'Goal not met' },
+  optional: { ko: '달성하지 못한 선택 목표', en: 'Optional goal not met' },
   trial: { ko: '실패한 테스트', en: 'Failed trial' },
   seen: { ko: '관찰', en: 'Seen' },
   cause: { ko: '원인', en: 'Cause' },
@@ -15,8 +16,23 @@ const LABELS = {
   line: { ko: '줄', en: 'line' },
 } as const satisfies Record<string, Translated>;
 
-const commandLines = (commands: readonly Command[]): string[] =>
-  commands.flatMap(({ machine, text }) => `${machine}# ${text}`.split('\n')).map((line) => `  ${line}`);
+/** As in a script, `node1-3` stands for node1, node2 and node3. Undefined unless `machine` is the next of the range. */
+function extended(range: string, machine: string): string | undefined {
+  const [, stem, first, last = first] = /^([a-z]+)([1-9]\d*)(?:-(\d+))?$/.exec(range) ?? [];
+  const next = Number(last) + 1;
+  return machine === `${stem}${next}` ? `${stem}${first}-${next}` : undefined;
+}
+
+function commandLines(commands: readonly Command[]): string[] {
+  const joint: Command[] = [];
+  for (const command of commands) {
+    const former = joint.at(-1);
+    const machine = former?.text === command.text ? extended(former.machine, command.machine) : undefined;
+    if (machine) joint.pop();
+    joint.push({ ...command, machine: machine ?? command.machine });
+  }
+  return joint.flatMap(({ machine, text }) => `${machine}# ${text}`.split('\n')).map((line) => `  ${line}`);
+}
 
 /** A tool's error, which may end the text, often has no full stop. */
 function asSentence({ ko, en }: Translated): Translated {
@@ -55,7 +71,7 @@ function cardLines({ title, seen, lines, note, rule, look, reading, repair }: Ca
     ...labelled('seen', language, seenText({ seen: seen ? joined(asSentence(title), seen) : title, look })),
     ...lines.flatMap((line) => studentLines(line, language)),
     ...labelled('cause', language, note, rule, chapter),
-    ...(isTold && commands.length > 0 ? labelled('hint', language, MESSAGES.run) : []),
+    ...(isTold && commands.length > 0 ? [`${LABELS.hint[language]}:`] : []),
     ...(isTold ? [] : labelled('hint', language, repair?.text)),
     ...commands,
   ];
@@ -63,7 +79,7 @@ function cardLines({ title, seen, lines, note, rule, look, reading, repair }: Ca
 
 /** The lines that `quorate lab explain` prints. */
 export const reportOf = ({ subject, cards, isQuestion }: Explanation, language: Language): string[] => [
-  ...labelled(subject.kind, language, subject.title),
+  ...labelled(subject.isOptional ? 'optional' : subject.kind, language, subject.title),
   ...cards.flatMap((card) => cardLines(card, language)),
   ...(isQuestion ? [MESSAGES.question[language]] : []),
 ];

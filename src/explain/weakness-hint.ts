@@ -53,11 +53,11 @@ async function isLeft({ id, key, machines = [] }: Weakness, world: World): Promi
   return (await missingSafeguards(world)).some((each) => each.id === id && each.machines?.[0] === machines[0]);
 }
 
-/** Empty unless the commands succeed in a copy, end the weakness, and keep the met goals met. */
-async function provenFix(lab: Lab, world: World, weakness: Weakness): Promise<Command[]> {
+/** Empty unless the commands succeed in a copy, end the weaknesses, and keep the met goals met. */
+async function provenFix(lab: Lab, world: World, weaknesses: readonly Weakness[]): Promise<Command[]> {
   const commands: Command[] = [];
   let after: World | null = world;
-  for (const { machine, text } of weakness.commands ?? []) {
+  for (const { machine, text } of weaknesses.flatMap((each) => each.commands ?? [])) {
     const command = nativeIn(world, { machine, text: await respell(text, world.tools) });
     // Where crm has no equivalent, the command would install pcs. The advice in words is better.
     if (usesCrm(world, machine) && /\bpcs\b/.test(command.text)) return [];
@@ -66,22 +66,26 @@ async function provenFix(lab: Lab, world: World, weakness: Weakness): Promise<Co
     if (!after) return [];
     commands.push(command);
   }
-  if (commands.length === 0 || (await isLeft(weakness, after))) return [];
+  if (commands.length === 0) return [];
+  for (const weakness of weaknesses) if (await isLeft(weakness, after)) return [];
 
   const [before, verdicts] = [await grade(lab, world), await grade(lab, after)];
   return before.every(({ verdict }, at) => verdict !== 'met' || verdicts[at]?.verdict === 'met') ? commands : [];
 }
 
-/** It is about the weakness that the card names. */
+/** It is about the weakness that the card names, on every machine that has it. */
 export async function weaknessHint(
   trial: NonNullable<Trial['weaknesses']>,
   { work: { lab }, graded }: Inquiry,
   world: World,
 ): Promise<{ text: Translated; commands: Command[] } | undefined> {
-  const [weakness] = await firstWeaknesses(graded)(trial);
+  const found = await firstWeaknesses(graded)(trial);
+  const [weakness] = found;
   const advice = weakness && (weakness.advice ?? SHARED[weakness.id]);
   if (!weakness || !advice) return undefined;
 
   const text = lab.machines.some((machine) => usesCrm(world, machine)) ? crmAdvice(advice) : advice;
-  return { text, commands: await provenFix(lab, world, weakness) };
+  const alike = found.filter(({ id, advice }) => id === weakness.id && advice?.en === weakness.advice?.en);
+  const forAll = alike.length > 1 ? await provenFix(lab, world, alike) : [];
+  return { text, commands: forAll.length > 0 ? forAll : await provenFix(lab, world, [weakness]) };
 }

@@ -46,6 +46,13 @@ test('the guard of lost orders names their line too, and offers only the way bac
   expect(repair).toBeNull();
 });
 
+test('no repair of another goal is offered once a goal is lost', RELEASE_ONLY, async () => {
+  const { cards, repair } = await explained('dr-2025.wrong.both-sites-serve', { goal: 'takeover' });
+
+  expect(cards[0]?.repair?.text.en).toMatch(/serves only while the primary site is down.*First undo/);
+  expect(repair).toBeNull();
+});
+
 test('the card of a lost race shows the delay that lost it', RELEASE_ONLY, async () => {
   const { cards } = await explained('fence-race.wrong.delay-on-other', { trials: ['race'] });
 

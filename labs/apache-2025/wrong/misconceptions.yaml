@@ -23,3 +23,23 @@
   explains: [page]
   attempts:
     - without: restorecon
+
+- when: >-
+    !same(option('symmetric-cluster'), 'false') && ['node1', 'node3'].all(n, preference(n, 'httpd_group') > 0)
+    && ['httpd_group', 'ha_lvm_group'].all(group, preference('node2', group) >= 0)
+  ko: >-
+    node1과 node3을 선호하게 하면 node2는 제외될 것 같습니다.
+    그러나 선호는 노드의 순위만 정하므로, node2만 남으면 클러스터는 그곳을 사용합니다.
+    그룹을 node2에서 금지하십시오.
+  en: >-
+    Preferring node1 and node3 seems to rule out node2.
+    But a preference only ranks the nodes, so the cluster uses node2 when it is the last.
+    Ban the group from node2.
+  explains: [nodes, review]
+  attempts:
+    - replace:
+        avoids node2.example.com: prefers node1.example.com=100 node3.example.com=50
+        apache statusurl=http://127.0.0.1/server-status: systemd:httpd
+      append: |
+        node2# dnf -y install httpd
+        node2# pcs resource refresh

@@ -45,3 +45,21 @@
         node1# dnf -y --enablerepo=highavailability install corosync-qnetd
         node1# pcs qdevice setup model net --enable --start
         node1# pcs quorum device add model net host=node1.example.com algorithm=ffsplit
+
+- when: file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*host:\s*(node[12]\b|192\.168\.90\.1[12]0\b)')
+  command: host=
+  ko: >-
+    qdevice에서 corosync-qnetd를 실행하면 클러스터가 그것을 쓸 것 같습니다.
+    그러나 클러스터는 `host`에 적힌 노드에 표를 요청하므로, 그 노드에 장애가 나면 두 표가 함께 사라집니다.
+    `host`를 qdevice로 지정하십시오.
+  en: >-
+    Once qdevice runs corosync-qnetd, the cluster seems to use it.
+    But it asks the node named in `host`, and if that node fails, two votes go with it.
+    Make qdevice the `host`.
+  explains: [cut, device-reboots, weaknesses]
+  attempts:
+    - without: quorum device add
+      append: |
+        node1# dnf -y --enablerepo=highavailability install corosync-qnetd
+        node1# pcs qdevice setup model net --enable --start
+        node1# pcs quorum device add model net host=node1.example.com algorithm=ffsplit

@@ -65,3 +65,10 @@
   explains: [fencing, service]
   attempts:
     - without: stonith-enabled
+
+- common: crossed-plugs
+  explains: [fencing, again]
+  attempts:
+    - replace:
+        node1.example.com:node1: node1.example.com:node2
+        node2.example.com:node2: node2.example.com:node1

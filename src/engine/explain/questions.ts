@@ -1,14 +1,22 @@
+import { lostGoalOf } from '../../explain/lost-goal';
 import type { Goal, Lab } from '../../lab/format/model';
 import { grade, gradeQuickly } from '../../lab/grading/goals';
 import { causesOfGoal, isResultSubject, TEST_HINTS, WORK_HINTS } from '../../lab/grading/hint';
+import { isOptional } from '../../lab/grading/optional-goal';
 import type { World } from '../../world/world';
 import type { ExamResult } from '../ports';
 import type { OrderedQuestion } from './order';
 
-/** The wanted goal, or else the first visible one, unless it is met. It doesn't wait for the slow checks of other goals. */
+/**
+ * The wanted goal, unless it is met. Or else the first visible one: one that is lost, then the required, then the optional.
+ * It doesn't wait for the slow checks of other goals.
+ */
 async function openGoal(lab: Lab, world: World, wanted: string | null): Promise<Goal | undefined> {
   const quick = await gradeQuickly(lab, world);
-  for (const [at, goal] of lab.goals.entries()) {
+  const lost = lostGoalOf(lab, world);
+  const rankOf = (goal: Goal) => (goal === lost ? -1 : Number(isOptional(lab, goal)));
+
+  for (const [at, goal] of [...lab.goals.entries()].sort(([, one], [, other]) => rankOf(one) - rankOf(other))) {
     if (goal.hidden || goal.id !== (wanted ?? goal.id)) continue;
     const verdicts = quick[at]?.isChecking ? await grade(lab, world) : quick;
     if (verdicts[at]?.verdict !== 'met') return goal;

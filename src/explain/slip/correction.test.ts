@@ -21,3 +21,12 @@ test.each([
 ])('the right password for %j is withheld', (command) => {
   expect(adviceFor(correctionBetween(command, command.replace('lemon', 'orange')), command)).toBeUndefined();
 });
+
+test('a quoted setting is corrected beside a password, but a quoted password is not', () => {
+  const command = "pcs stonith create f fence_virsh password='lemon' pcmk_host_map='a:b;b:a'";
+  const adviceOn = (from: string, to: string) =>
+    adviceFor(correctionBetween(command, command.replace(from, to)), command)?.en;
+
+  expect(adviceOn('a:b;b:a', 'a:a;b:b')).toBe('Try `a:a;b:b`.');
+  expect(adviceOn('lemon', 'orange')).toBeUndefined();
+});

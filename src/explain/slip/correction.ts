@@ -48,6 +48,8 @@ export function adviceFor({ from, to }: Correction, command: string): Translated
   if (from === account) return MESSAGES.tryValue(to);
 
   // A setting has its own name, but a bare word is known only by its line.
-  if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${command} ${to}`)) return undefined;
+  const setting =
+    from && new RegExp(`(?<!\\S)[\\w.-]+=(['"])[^'"\\s]*${RegExp.escape(from)}[^'"\\s]*\\1`).exec(command)?.[0];
+  if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${setting || command} ${to}`)) return undefined;
   return from ? MESSAGES.tryValue(to) : MESSAGES.tryAdding(to);
 }

@@ -12,6 +12,7 @@ import { failureOf } from './checks';
 import type { Failure } from './failure';
 import { grade, unmetVisibleGoals } from './goals';
 import { commandOf, onlyLooks } from './hint-command';
+import { isOptional } from './optional-goal';
 import { settle } from './settle';
 
 /** What the three rungs of a hint say. */
@@ -66,9 +67,11 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   const own = ladderFor(lab, world, goal);
   if (own?.do)
     return { ...own, ladder: own, command: null, instruction: joined(FROM_START, ...own.do.map(actionText)) };
-  const others = (await unmetVisibleGoals(lab, world)).flatMap((open) =>
-    open.goal === goal ? [] : (ladderFor(lab, world, open.goal) ?? []),
-  );
+  const position = (id: string) => lab.goals.findIndex((each) => each.id === id);
+  const isExtra = (id: string) => isOptional(lab, lab.goals[position(id)]);
+  const others = (await unmetVisibleGoals(lab, world))
+    .flatMap((open) => (open.goal === goal ? [] : (ladderFor(lab, world, open.goal) ?? [])))
+    .sort((one, other) => Number(isExtra(one.goal)) - Number(isExtra(other.goal)));
   const authored = async (ladder?: HintLadder): Promise<Advice | undefined> => {
     const command = ladder && (await commandOf(ladder, world));
     if (!ladder || !command) return undefined;
@@ -77,8 +80,9 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     return ladder.goal === goal ? advice : asPrerequisite(advice);
   };
   // The author knows best what is still to be built. A hint without a condition is a guess, so a known cause goes before it.
-  const position = (id: string) => lab.goals.findIndex((each) => each.id === id);
-  const earlier = others.filter((other) => position(other.goal) < position(goal));
+  const earlier = others.filter(
+    (other) => position(other.goal) < position(goal) && (isExtra(goal) || !isExtra(other.goal)),
+  );
   for (const ladder of own ? await byRelevance(lab, world, own, earlier) : earlier) {
     const advice = ladder.when && (await authored(ladder));
     if (advice) return advice;
@@ -87,7 +91,10 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   const causes = symptom ? await causesOf(world, symptom) : [];
   const direct = (await diagnosed(lab, world, goal, causes)) ?? (await authored(own));
   if (direct) return direct;
-  for (const ladder of others) {
+  // The next step of a procedure, such as a standby, is no repair of a service that is down.
+  const isNextStep = ({ goal: id, when }: HintLadder) =>
+    !when && position(id) > position(goal) && lab.goals[position(id)]?.latched;
+  for (const ladder of symptom ? others.filter((other) => !isNextStep(other)) : others) {
     const advice = await authored(ladder);
     if (advice) return advice;
   }

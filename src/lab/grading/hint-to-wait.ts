@@ -1,4 +1,5 @@
 /** While a failover runs or a machine boots, what is wrong now says nothing about what the student has to do. */
+import { guestState, guestsOn } from '../../agents/facts/virtual-domain';
 import { isIdle } from '../../analysis/facts/clusters';
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
@@ -22,10 +23,13 @@ const WAIT = {
     en: 'The cluster is still at work, or a machine is booting. Wait until that is over. If time is paused, resume it.',
   },
   diagnosis: {
-    ko: '장애를 알아채고 펜싱하고 리소스를 옮기는 데에는 시간이 걸립니다. 그동안에는 아무것도 바꾸지 않습니다.',
-    en: 'It takes time to notice a failure, to fence and to move resources. Change nothing meanwhile.',
+    ko: '장애를 알아채고 펜싱하고 리소스를 옮기고 부팅하는 데에는 시간이 걸립니다. 그동안에는 아무것도 바꾸지 않습니다.',
+    en: 'It takes time to notice a failure, to fence, to move resources and to boot. Change nothing meanwhile.',
   },
 };
+
+const hasBootingGuest = (world: World) =>
+  Object.values(world.machines).flatMap(guestsOn).map(guestState).includes('booting');
 
 const isChanging = (world: World) =>
   !isIdle(world) || Object.values(world.machines).some(({ power }) => power === 'booting');
@@ -40,7 +44,9 @@ const restOf = weakMemoize(async (world: World): Promise<World | null> => {
     await copy.wait(SLICE_MS);
 
     const hasActed = copy.world.history.some(({ id, kind }) => id >= before.sequence && ACTIVITY.test(kind));
-    if (!hasActed && !(isChanging(before) && isChanging(copy.world))) continue;
+    // A guest boots within one slice.
+    const hasBooted = hasBootingGuest(before) && !hasBootingGuest(copy.world);
+    if (!hasActed && !hasBooted && !(isChanging(before) && isChanging(copy.world))) continue;
     if (copy.world.now > world.now + WAIT_MS_MAX) return null;
     rest = copy.world;
   }

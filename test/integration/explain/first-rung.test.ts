@@ -42,6 +42,6 @@ test('a check that fails on several machines names them all', RELEASE_ONLY, asyn
       command: `dnf -y install iscsi-initiator-utils; echo InitiatorName=iqn.2023-02.com.example:${name} > /etc/iscsi/initiatorname.iscsi`,
     });
   expect((await firstRung({ ...lab, hints: [] }, sandbox.world, 'acls')).text.en).toMatch(
-    /node2 is missing or not unique\. The same goes for node3\. .*`cat \/etc\/iscsi\/initiatorname\.iscsi`/,
+    /node2 is missing or not unique\. Same for node3\. .*`cat \/etc\/iscsi\/initiatorname\.iscsi`/,
   );
 });
