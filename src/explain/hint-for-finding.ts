@@ -1,4 +1,5 @@
 /** Several of a goal's hints may fit. The author's order decides, unless the first is about something else than the finding. */
+import type { HintLadder } from '../lab/format/model';
 import { type Advice, fits, tried } from '../lab/grading/advice';
 import { commandOf, succeeds } from '../lab/grading/hint-command';
 import type { World } from '../world/world';
@@ -18,13 +19,14 @@ export async function hintForFinding(advice: Advice, inquiry: Inquiry, world: Wo
 
   const machinesIn = (text = '') => lab.machines.filter((name) => namesIn(text).includes(name));
   const named = machinesIn(failure.reason.en);
-  const isPerMachine = lab.hints.some((hint) => hint !== first && hint.at === first.at && hint.goal === first.goal);
-  const isElsewhere = isPerMachine && named.length > 0 && !named.includes(command.machine);
+  const isPerMachine = (one: HintLadder) =>
+    lab.hints.some((other) => other !== one && other.at === one.at && other.goal === one.goal);
+  const isElsewhere = isPerMachine(first) && named.length > 0 && !named.includes(command.machine);
   if (!failure.rule && !isElsewhere) return advice;
 
   const rivals = lab.hints
     .filter((hint) => hint !== first && hint.goal === first.goal && hint.when && fits(hint, world))
-    .filter((hint) => failure.rule || named.includes(hint.command?.machine ?? ''))
+    .filter((hint) => failure.rule || (isPerMachine(hint) && named.includes(hint.command?.machine ?? '')))
     .slice(0, RIVALS_MAX);
   if (rivals.length === 0) return advice;
 

@@ -15,7 +15,7 @@ export interface Inquiry {
   /** The same as the checks see it, which in some labs is after a restart. */
   readonly graded: World;
   readonly standing: Standing;
-  /** The first check that fails. */
+  /** A broken `always`, or else the first check that fails. */
   readonly check: Check | Trial;
   readonly failure: Failure;
 }
@@ -25,7 +25,10 @@ export async function inquiryInto(work: Replay, subject: Subject, end: World): P
   const graded = await asGraded(work.lab, subject, end);
   const standing = await standingOf(subject, graded);
 
-  for (const [check, failure] of standing)
+  // While a broken `always` stands, mending the goal's other checks is in vain.
+  const invariants = [...standing].filter(([check]) => 'behaviour' in check && check.invariant !== undefined);
+
+  for (const [check, failure] of [...invariants, ...standing])
     if (failure) return { work, subject, world: await asHandedIn(graded), graded, standing, check, failure };
   return null;
 }

@@ -142,6 +142,7 @@ async function cardRepair(explanation: Explanation, inquiry: Inquiry, world: Wor
   const isInvariant = 'behaviour' in inquiry.check && inquiry.check.invariant !== undefined;
   if (undoBefore && (isInvariant || cards[0]?.lines[0]?.losesData))
     return { hint: { text: MESSAGES.onlyUndo, commands: [], undoBefore }, changes: [] };
+  if (lost) return { hint: { text: MESSAGES.undoOrReset, commands: [] }, changes: [] };
 
   const step = await nextStep(explanation, inquiry, world);
   return undoBefore && step.changes.length === 0
