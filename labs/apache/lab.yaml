@@ -56,7 +56,7 @@ goals:
         otherwise: {ko: vg_web에 XFS 볼륨이 없습니다., en: vg_web has no XFS volume.}
       - running: &lvm LVM-activate vgname=vg_web
       - holds: apart('web_group', 'ha_httpd')
-        otherwise: {ko: 두 웹 그룹을 반드시 서로 다른 노드에 두는 제약 조건이 없습니다., en: No mandatory constraint keeps the two web groups on different nodes.}
+        otherwise: {ko: 두 웹 그룹을 반드시 서로 다른 노드에 두는 제약 조건이 없습니다., en: Nothing keeps the two web groups apart in every case. That takes a mandatory constraint.}
       - running: &fs Filesystem directory=/var/www/html
       - holds: size(resources('ocf ip=192.168.90.254')) > 0
         otherwise: {ko: 192.168.90.254를 관리하는 리소스가 없습니다., en: No resource manages 192.168.90.254.}
