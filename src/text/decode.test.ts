@@ -43,6 +43,9 @@ test.each([
   ['b3a1', '끝'],
   ['6563686f20c8aec0ce', 'echo 확인'],
   ['706373bfa1bcad', 'pcs에서'],
+  ['41b9dd2f6c61622e79616d6c', 'A반/lab.yaml'],
+  ['4b696d2c42c6c0', 'Kim,B팀'],
+  ['4841bdc7bdc07632', 'HA실습v2'],
 ])('very short CP949 is read: %s', (hex, text) => {
   expect(decodeText(Uint8Array.fromHex(hex))).toBe(text);
 });
@@ -52,6 +55,9 @@ test.each([
   ['\xc1ngel', 'Ángel'],
   ['it\x92s', 'it’s'],
   ['CONCEI\xc7\xc3O', 'CONCEIÇÃO'],
+  ['KANKAANP\xc4\xc4', 'KANKAANPÄÄ'],
+  ['MA\xc7\xc3', 'MAÇÃ'],
+  ['s\xfc\xdf', 'süß'],
   ['20\xb0C', '20°C'],
   ['wait 5 \xb5s', 'wait 5 µs'],
   ['M\xfcller', 'Müller'],

@@ -8,6 +8,11 @@ export class EncodingError extends Error {
 /** Korean has characters that touch no Latin letter. Western text that happens to be valid CP949, like "Größe", has none. */
 const KOREAN = /(?<![A-Za-z])\P{ASCII}(?![A-Za-z])/u;
 
+/** Common syllables in bytes, where they do touch Latin letters: two in a row, or one that ends a word, as in "A반". */
+const SYLLABLES = /(?:[\xb0-\xc8][\xa1-\xfe]){2}|[A-Za-z][\xb0-\xc8][\xa1-\xfe](?![A-Za-z])/;
+/** Western words in capitals end so, as in "KANKAANPÄÄ". */
+const WESTERN_ENDINGS = /Ä[ÄÖß]|Ç[ÀÁÃÉ]/g;
+
 /**
  * Text of a file as people save it: UTF-8, UTF-16, or CP949, in which Korean Windows still saves. Anything else is read
  * leniently as `otherwise`. Lines end with a line feed. Throws EncodingError if there is no `otherwise`.
@@ -36,7 +41,10 @@ function korean(bytes: Uint8Array): string | null {
   const text = strictly('euc-kr', bytes);
   // A Western sign and the letter after it, as in "20°C", can pass for a rare syllable. A common one has two high bytes.
   const hasCommonSyllable = bytes.some((byte, at) => byte >= 0x80 && (bytes[at + 1] ?? 0) >= 0x80);
-  return text !== null && hasCommonSyllable && KOREAN.test(text) ? text : null;
+  if (text === null || !hasCommonSyllable) return null;
+  if (KOREAN.test(text)) return text;
+
+  return SYLLABLES.test(new TextDecoder('windows-1252').decode(bytes).replace(WESTERN_ENDINGS, '')) ? text : null;
 }
 
 /** UTF-16 that begins with two letters of ASCII has a zero in every second byte. */
