@@ -53,14 +53,14 @@ export class ClassFile {
 
   /** Returns once the transaction is on the disk. Throws StorageError. */
   write(statements: readonly Statement[]): void {
-    this.#connection = this.#connection.reopen?.() ?? this.#connection;
     try {
+      this.#connection = this.#connection.reopen?.() ?? this.#connection;
       this.#database.exec('BEGIN IMMEDIATE');
       this.#run(statements);
       this.#connection.checksum.update();
       this.#database.exec('COMMIT');
     } catch (error) {
-      if (this.#database.isTransaction) this.#database.exec('ROLLBACK');
+      if (this.#database.isOpen && this.#database.isTransaction) this.#database.exec('ROLLBACK');
       throw STORAGE_CODES.includes(sqliteCode(error)) ? new StorageError((error as Error).message) : error;
     }
   }

@@ -51,7 +51,18 @@ export function openClassFile(name: string, language: Language = 'en'): ClassFil
 }
 
 /** `release` runs the last work on the file, and gives up the lock. */
-function connect(path: string, release: (end: () => void) => void): Connection {
+type Release = (end: () => void) => void;
+
+function connect(path: string, release: Release): Connection {
+  try {
+    return connectToWrite(path, release);
+  } catch (error) {
+    if (!lacksRoom(error)) throw error;
+    return connectToRead(path, release);
+  }
+}
+
+function connectToWrite(path: string, release: Release): Connection {
   const writer = new DatabaseSync(path, { timeout: LOCK_WAIT_MS });
   try {
     beginLog(writer);
@@ -60,13 +71,22 @@ function connect(path: string, release: (end: () => void) => void): Connection {
     return { database: writer, checksum, close: () => release(() => endLog(writer, path)) };
   } catch (error) {
     writer.close();
-    if (!lacksRoom(error)) throw error;
+    throw error;
   }
+}
 
+function connectToRead(path: string, release: Release): Connection {
   const reader = plainConnection(openToRead(path));
   const reopen = () => {
-    reader.close();
-    return connect(path, release);
+    // It is closed already if the last try could open nothing.
+    if (reader.database.isOpen) reader.close();
+    try {
+      return connectToWrite(path, release);
+    } catch (error) {
+      // Another program's lock, for one, must not end the reading too.
+      if (!isOfStorage(error)) throw error;
+      return connectToRead(path, release);
+    }
   };
   return { ...reader, close: () => release(reader.close), reopen };
 }
