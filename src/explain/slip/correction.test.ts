@@ -30,3 +30,10 @@ test('a quoted setting is corrected beside a password, but a quoted password is 
   expect(adviceOn('a:b;b:a', 'a:a;b:b')).toBe('Try `a:a;b:b`.');
   expect(adviceOn('lemon', 'orange')).toBeUndefined();
 });
+
+test.each(["fence_ipmilan username='admin' password='admin'", "fence_ipmilan --username='admin' -p admin"])(
+  'the right password is withheld where the wrong one is also the account: %s',
+  (command) => {
+    expect(adviceFor({ from: 'admin', to: 'admin1' }, command)).toBeUndefined();
+  },
+);

@@ -5,6 +5,7 @@ import { MESSAGES } from '../messages';
 const WORD = /[^\s<>"';]+/g;
 /** A backtick would end the quotation. */
 const QUOTABLE = /^[^\n`]{0,100}$/;
+const QUOTED_SETTING = /^[\w.-]+=(['"])[^'"]*\1/;
 
 /** One of the two is empty if a word is only added or removed. */
 export interface Correction {
@@ -47,9 +48,9 @@ export function adviceFor({ from, to }: Correction, command: string): Translated
   const account = /\bpasswd (?:--stdin )?(\S+)$/.exec(command)?.[1];
   if (from === account) return MESSAGES.tryValue(to);
 
-  // A setting has its own name, but a bare word is known only by its line.
-  const setting =
-    from && new RegExp(`(?<!\\S)[\\w.-]+=(['"])[^'"\\s]*${RegExp.escape(from)}[^'"\\s]*\\1`).exec(command)?.[0];
-  if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${setting || command} ${to}`)) return undefined;
+  // A setting has its own name, but a bare word is known only by its line. The word may stand in several places.
+  const places = from ? command.split(/\s+/).filter((word) => word.includes(from)) : [];
+  const settings = places.every((word) => QUOTED_SETTING.test(word)) ? places.join(' ') : '';
+  if (isSecret(/^'?[\w.-]+[= ]/.test(to) ? to : `${settings || command} ${to}`)) return undefined;
   return from ? MESSAGES.tryValue(to) : MESSAGES.tryAdding(to);
 }
