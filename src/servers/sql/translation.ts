@@ -154,12 +154,15 @@ export class Translator {
       const as = inner.findLastIndex((token) => token.key === 'AS');
       return this.#cast(this.all(inner.slice(0, as)), new Cursor(this.sql, inner.slice(as + 1)));
     }
-    if (/^(SUM|AVG)$/.test(key) && isOneValue(inner)) {
-      const value = checked(this.all(inner));
-      const total = `${text}(${value} /*${end - 1}*/)`;
-      if (cursor.sees('OVER') || cursor.sees('FILTER')) return total;
+    const quantifier = /^(DISTINCT|ALL)$/.exec(inner[0]?.key ?? '')?.[0] ?? '';
+    const summand = inner.slice(quantifier ? 1 : 0);
+    if (/^(SUM|AVG)$/.test(key) && isOneValue(summand)) {
+      const value = checked(this.all(summand));
+      const window = this.#window(cursor);
+      const total = `${text}(${quantifier} ${value} /*${end - 1}*/)${window}`;
+      const divisor = key === 'AVG' ? `count(${quantifier} ${value})${window}` : 1;
 
-      return `\`as summed\`(${total}, max(abs(${value})), ${key === 'AVG' ? `count(${value})` : 1})`;
+      return `\`as summed\`(${total}, max(abs(${value}))${window}, ${divisor})`;
     }
     if (key === 'GENERATE_SERIES' && this.scope.dialect === 'postgres') {
       if (!isSource) fault('unsupported', 'generate_series in this position');

@@ -193,6 +193,15 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
       ['count(*) FROM (SELECT x FROM p UNION ALL SELECT -0.3) t HAVING sum(x) = 0', '3'],
       ['count(*) FROM (SELECT 100.1 AS x UNION ALL SELECT -100) t HAVING sum(x) = 0.1', '2'],
       ['count(*) FROM (SELECT 100.1 AS x UNION ALL SELECT -100) t HAVING avg(x) = 0.05', '2'],
+      ...[
+        'sum(x) OVER () - 0.1',
+        'avg(x) OVER (ORDER BY x ROWS BETWEEN 1 PRECEDING AND 1 FOLLOWING) - 0.05',
+        'sum(DISTINCT x) - 0.1',
+        ...(name === 'mariadb' ? [] : ['sum(x) FILTER (WHERE x <> 0) - 0.1']),
+      ].map((error) => [
+        `CASE WHEN ${error} = 0 THEN 'same' END FROM (SELECT 100.1 AS x UNION ALL SELECT -100) t`,
+        'same',
+      ]),
       ['5.5 % 2', '1.5'],
       ['2 - -3 * 4 - 7 % 4 + 1', '12'],
     ])
