@@ -57,11 +57,12 @@ export function withKnownWords(text: string, names: ReadonlySet<string>): string
 
   return text.replace(WORD, (whole, at: number) => {
     const [, opening = '', word = '', closing = ''] = PUNCTUATED.exec(whole) ?? [];
-    const isPlain =
-      word === '' ||
-      CONTINUATION.test(word) ||
-      [OUTCOME, ABOUT_PASSWORD, ABOUT_LOGIN].some((words) => words.test(word));
     const isSetApart = /["'`]/.test(opening) || PAIR.test(word) || /^\d+$/.test(word);
+    const isGiven = isSetApart || OPTION.test(previous);
+    // "password" and "secret" are common passwords too.
+    const namesPassword = ABOUT_PASSWORD.test(word) && (!isGiven || word.includes('='));
+    const isPlain =
+      word === '' || namesPassword || [CONTINUATION, OUTCOME, ABOUT_LOGIN].some((words) => words.test(word));
     const isInSecretPlace =
       followsPassword ||
       (isAboutPassword && (isSetApart || /^\s+(?:is|was|as)\s/.test(text.slice(at + whole.length)))) ||

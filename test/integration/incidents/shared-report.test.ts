@@ -35,6 +35,8 @@ const MESSAGES = [
   ['authentication of root:engine failed', /engine/],
   ['user root with 482 was refused', /482/],
   ['unknown option --unlock engine', /engine/],
+  ['unknown option -P secret', /-P secret/],
+  ['login root:password was refused', /root:password/],
   ['unlock with PIN 482 failed', /482/],
   ['code 48151623 was refused', /48151623/],
   ['bad value unlock=master given', /master/],
