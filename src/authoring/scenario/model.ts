@@ -193,6 +193,8 @@ export interface ScenarioProof {
   readonly tried: number;
   /** Absent until the blind recipes have been tried, and if there is no damage. */
   readonly lazy?: { readonly tried: number; readonly ways: readonly LazyWay[] };
+  /** Most recipes are typed with pcs. On a cluster without it, their failure proves nothing. */
+  readonly lacksPcs?: true;
 }
 
 export interface ProofProgress {

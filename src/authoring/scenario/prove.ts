@@ -58,7 +58,8 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
   }
   if (recipes.length > 0) {
     const holds = ways.every(({ outcome }) => outcome !== 'passes');
-    proof = { ...proof, holds, lazy: { tried: recipes.length, ways } };
+    const hasPcs = votersOf(subject.repaired).some((node) => repair.end.machines[node]?.packages.pcs);
+    proof = { ...proof, holds, lazy: { tried: recipes.length, ways }, ...(!hasPcs && { lacksPcs: true }) };
   }
 
   for (const [index, variant] of variants.entries()) {

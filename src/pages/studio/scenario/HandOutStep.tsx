@@ -120,7 +120,7 @@ interface FindingsProps {
 function Findings({ proof, warnings, isFinal }: FindingsProps) {
   const t = useStepMessages();
   const translate = useTranslate();
-  const { startFails, repairPasses, failures, loose, tried, lazy } = proof;
+  const { startFails, repairPasses, failures, loose, tried, lazy, lacksPcs } = proof;
 
   return (
     <ul>
@@ -139,7 +139,8 @@ function Findings({ proof, warnings, isFinal }: FindingsProps) {
           {text}
         </li>
       ))}
-      {lazy?.ways.length === 0 && (
+      {lacksPcs && <li className={styles.finding}>{t.lazyUntried}</li>}
+      {lazy?.ways.length === 0 && !lacksPcs && (
         <li>
           <StatusMark status="good" /> {t.noLazyWay(lazy.tried)}
         </li>

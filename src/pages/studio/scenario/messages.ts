@@ -94,6 +94,7 @@ const en = {
   provedButBlind: 'It works, but students can pass without looking',
   notProved: 'Not proved',
   tryingLazy: 'Trying the lazy ways, such as a rollback or a reboot…',
+  lazyUntried: 'Most lazy ways could not be tried, because this cluster has no pcs. Try them yourself.',
   noLazyWay: (tried: number) => `${tried} lazy ways fail, such as a rollback, a reboot and switching fencing off.`,
   lazyWay: {
     cures: (way: string) =>
@@ -216,6 +217,7 @@ const ko: typeof en = {
   provedButBlind: '동작하지만 원인을 몰라도 통과할 수 있습니다',
   notProved: '검증되지 않았습니다',
   tryingLazy: '롤백이나 재부팅 같은 편법을 시도하는 중입니다…',
+  lazyUntried: '이 클러스터에는 pcs가 없어서 편법 대부분을 시도하지 못했습니다. 직접 시도해 보십시오.',
   noLazyWay: (tried) => `롤백, 재부팅, 펜싱 끄기 같은 편법 ${tried}가지는 모두 실패합니다.`,
   lazyWay: {
     cures: (way) => `“${way}”만으로 실제로 해결됩니다. 학생이 원인을 찾게 하려면 그 뒤에도 남는 고장을 추가하십시오.`,
