@@ -115,7 +115,7 @@ goals:
       # The slides' answer has no ban, and only a missing package keeps Apache off node2. So `nodes` accepts that.
       - holds: >-
           size(resources('httpd_group')) == 0 || same(option('symmetric-cluster'), 'false')
-          || ['httpd_group', 'ha_lvm_group'].exists(group, preference('node2', group) < 0)
+          || ['httpd_group', 'ha_lvm_group'].exists(group, preference('node2', group) <= -1000000)
         otherwise:
           ko: 클러스터가 node2에서 사이트를 시작하려는 것을 막는 제약 조건이 없습니다.
           en: No constraint keeps the cluster from trying to start the site on node2.
