@@ -40,7 +40,7 @@ export class Instructor {
     for (const step of steps) await this.button(`Next: ${step}`).click();
   }
 
-  /** Replaces the empty list of goals by goals that are met when their commands succeed on node1. */
+  /** Replaces a new lab's goals by goals that are met when their commands succeed on node1. */
   async writeGoals(commands: Readonly<Record<string, string>>): Promise<void> {
     const goals = Object.entries(commands).map(([id, run]) => ({
       id,
@@ -49,7 +49,10 @@ export class Instructor {
     }));
 
     await this.append('lab.yaml', '');
-    await this.page.keyboard.press('Shift+ArrowUp');
+    // Long goals wrap, so they are selected from above. A new lab has five lines before them.
+    const [top, end] =
+      process.platform === 'darwin' ? ['Meta+ArrowUp', 'Meta+ArrowDown'] : ['Control+Home', 'Control+End'];
+    for (const key of [top, ...Array(5).fill('ArrowDown'), `Shift+${end}`]) await this.page.keyboard.press(key);
     await this.page.keyboard.insertText(`goals: ${JSON.stringify(goals)}`);
     await this.page.keyboard.press('Enter');
   }

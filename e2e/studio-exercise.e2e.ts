@@ -196,7 +196,7 @@ const GUESSED = [
   '```sh app1\nsystemctl start job\n```',
 ].join('\n\n');
 
-test('the plan marks guessed machines, and the test names unchecked lines', async ({ page }) => {
+test('the plan marks guessed machines, and the test names an unchecked file', async ({ page }) => {
   const instructor = new Instructor(page);
   const plan = page.getByRole('group', { name: 'Plan', exact: true });
   const machines = plan.getByRole('group', { name: 'Machines' }).first();
@@ -217,5 +217,5 @@ test('the plan marks guessed machines, and the test names unchecked lines', asyn
   await instructor.button('Confirm the plan').click();
   await instructor.next('Choose the test');
   await expect(page.getByRole('list', { name: 'Goals' })).toContainText('On app1 and app2, the account kim exists.');
-  await expect(instructor.panel('What the test leaves open')).toContainText('Nice=5');
+  await expect(instructor.panel('What the test leaves open')).toContainText(/job\.service.*no goal checks/);
 });
