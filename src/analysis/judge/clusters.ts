@@ -1,6 +1,6 @@
 /** The configurations that the judge goes by. They are remembered, because an outage goes on while no Pacemaker runs. */
 import { COROSYNC_CONF } from '../../corosync/config';
-import { clusterOf } from '../../corosync/identity';
+import { clusterOn } from '../../corosync/identity';
 import { exists } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -29,10 +29,10 @@ export const serversIn = (world: World): Machine[] => [
 /** Each cluster with its newest configuration. A node that has just started may still have an old one. */
 export function nextClusters(world: World, nodes: readonly Machine[], before: readonly KnownCluster[]): KnownCluster[] {
   const newest = new Map<string, Element>();
-  for (const { corosync, pacemaker } of Object.values(world.machines)) {
+  for (const { name, corosync, pacemaker } of Object.values(world.machines)) {
     if (!corosync || !pacemaker?.cib) continue;
-    const other = newest.get(clusterOf(corosync));
-    if (!other || isNewer(pacemaker.cib, other)) newest.set(clusterOf(corosync), pacemaker.cib);
+    const other = newest.get(clusterOn(name, corosync));
+    if (!other || isNewer(pacemaker.cib, other)) newest.set(clusterOn(name, corosync), pacemaker.cib);
   }
   const running = [...newest].flatMap(([name, cib]) => {
     const configuration = childNamed(cib, 'configuration');

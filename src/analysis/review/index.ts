@@ -1,9 +1,10 @@
 /** The configuration review: weaknesses that can be read from a cluster without trying anything. See docs/reference/review-rules.md. */
 
-import { clusterOf } from '../../corosync/identity';
+import { clusterOn, isOnLoopback } from '../../corosync/identity';
 import type { World } from '../../world/world';
 import { withNativeCommands } from '../diagnosis/cause';
 import { clustersOf, machineOfNode } from '../facts/clusters';
+import { siteNameOf } from '../health/sites';
 import { CIB_RULES } from './cib';
 import { NODE_RULES, SAN_RULES } from './machines';
 import { dlmFileObservations } from './machines/fencing';
@@ -22,7 +23,7 @@ export { RULE_IDS } from './rule-ids';
  */
 export function reviewCluster(world: World): Review {
   // Of the partitions of a cluster, the first is the one with quorum.
-  const clusters = distinctBy(clustersOf(world), ({ machine: { corosync } }) => (corosync ? clusterOf(corosync) : ''));
+  const clusters = distinctBy(clustersOf(world), ({ machine }) => siteNameOf(machine) ?? '');
   const sites = clusters.map((cluster) => siteOf(world, cluster));
   const san = applyRules(SAN_RULES, sanOf(world, sites));
   const findings = sites.flatMap((site) =>
@@ -50,8 +51,11 @@ function reviewSite(site: Site): ReviewFinding[] {
 }
 
 /** Two clusters may have resources of the same names. */
-function inCluster({ configuration }: Site, finding: ReviewFinding): ReviewFinding {
-  const name = configuration.cluster.options.configured.get('cluster-name') ?? '';
+function inCluster({ configuration, members: [member] }: Site, finding: ReviewFinding): ReviewFinding {
+  const name =
+    member?.corosync && isOnLoopback(member.corosync.settings)
+      ? clusterOn(member.name, member.corosync)
+      : (configuration.cluster.options.configured.get('cluster-name') ?? '');
   const text = { ko: `${name}: ${finding.text.ko}`, en: `${name}: ${finding.text.en}` };
   return { ...finding, subject: `${finding.subject ?? ''}@${name}`, key: `${finding.key}@${name}`, text };
 }

@@ -1,4 +1,4 @@
-import { clusterOf } from '../../corosync/identity';
+import { clusterOn } from '../../corosync/identity';
 import { entryOf } from '../../kernel/records';
 import { reach } from '../../network/reach';
 import { type RuleTime, ruleTimes } from '../../pacemaker/scheduler/values/rule-times';
@@ -57,7 +57,7 @@ export function topologyOf(observation: Observation): Topology {
   const machines = Object.values(world.machines);
   const voters = machines.flatMap(({ name: machine, power, pacemaker, corosync }) =>
     power === 'running' && pacemaker?.cib && corosync
-      ? [{ machine, name: pacemaker.nodeName, cluster: clusterOf(corosync), isRemote: false }]
+      ? [{ machine, name: pacemaker.nodeName, cluster: clusterOn(machine, corosync), isRemote: false }]
       : [],
   );
   const remotes = machines.flatMap(({ name: machine, power, pacemaker }) => {

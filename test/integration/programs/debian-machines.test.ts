@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { diagnose } from '../../../src/analysis/diagnosis';
 import { sitesOf } from '../../../src/analysis/health/sites';
 import { violationsOf } from '../../../src/analysis/health/violations';
+import { observe } from '../../../src/analysis/judge/observe';
 import { reviewCluster } from '../../../src/analysis/review';
 import { EVIDENCE } from '../../../src/analysis/review/evidence';
+import { topologyOf } from '../../../src/analysis/stress/topology';
 import { explainPartitions } from '../../../src/corosync/explanation';
 import { localMembership } from '../../../src/corosync/membership';
 import { declaredWorld } from '../../../src/lab/worlds/declared-world';
@@ -108,6 +110,12 @@ describe('Debian machines', () => {
     expect(explainPartitions(simulation.world)).toMatchObject([{ machines: ['node1'] }, { machines: ['node2'] }]);
     expect(sitesOf(simulation.world)).toHaveLength(2);
     expect(violationsOf(simulation.world)).toEqual([]);
+
+    const observation = observe(simulation.world);
+    const unfenced = reviewCluster(simulation.world).findings.filter(({ rule }) => rule === 'fencing-disabled');
+    expect(observation.clusters).toHaveLength(2);
+    expect(new Set(topologyOf(observation).nodes.map(({ cluster }) => cluster)).size).toBe(2);
+    expect(unfenced.map(({ text }) => text.en.split(':')[0])).toEqual(['debian node1', 'debian node2']);
   });
 
   test('crm reaches the nodes of a prepared cluster', async () => {
