@@ -1,4 +1,4 @@
-import { LenientRegExp } from '../text/regex/bounded-regexp';
+import { BoundedRegExp } from '../text/regex/bounded-regexp';
 import type { Note } from './schema';
 
 export interface AnnotatedLine {
@@ -6,11 +6,11 @@ export interface AnnotatedLine {
   readonly note: Note | undefined;
 }
 
-/** Attaches each note to the first line that its pattern matches. */
+/** Attaches each note to the first line that its pattern matches. Throws PatternLimitError. */
 export function annotate(output: string, notes: readonly Note[]): AnnotatedLine[] {
   const lines = output.split('\n');
   const lineOf = ({ at }: Note) => {
-    const pattern = new LenientRegExp(at);
+    const pattern = new BoundedRegExp(at);
     return lines.findIndex((line) => pattern.test(line));
   };
   const noteByLine = new Map(notes.map((note) => [lineOf(note), note]));

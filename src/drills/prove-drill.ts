@@ -124,9 +124,11 @@ async function clueProblems(drill: Drill, lab: Lab, key: AnswerKey, start: World
     const world = order.indexOf(id) <= order.indexOf(drill.causes[0].id) ? start : cured;
     for (const clue of clues) {
       const look = `${id}: ${clue.machine}# ${clue.command}`;
-      if ((await clueLines(clue, world)).length === 0) problems.push(`${look} doesn't show ${clue.shows}`);
-      if (!clue.sound && (await clueLines(clue, healthy)).length > 0)
-        problems.push(`${look} shows ${clue.shows} in the healthy cluster too`);
+      const lines = await clueLines(clue, world);
+      const whenHealthy = clue.sound ? [] : await clueLines(clue, healthy);
+      if (!lines || !whenHealthy) problems.push(`${look}: its regular expression exceeded the backtracking limit`);
+      if (lines?.length === 0) problems.push(`${look} doesn't show ${clue.shows}`);
+      if (whenHealthy?.length) problems.push(`${look} shows ${clue.shows} in the healthy cluster too`);
     }
     if (log !== undefined && !(await logsByCause(lab, key, start))?.[at]?.length)
       problems.push(`${id}: no log has ${log} from this cause alone`);

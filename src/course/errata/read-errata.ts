@@ -6,7 +6,8 @@ import { LabError, type Problem, problemIn } from '../../lab/format/problem';
 import { type Path, Source } from '../../lab/format/reading/source';
 import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts/script';
 import type { Mistake } from '../../text/mistake';
-import { LenientRegExp } from '../../text/regex/bounded-regexp';
+import { BoundedRegExp } from '../../text/regex/bounded-regexp';
+import { PatternLimitError } from '../../text/regex/limit';
 import { asTranslated, type Translated } from '../../text/translated';
 import { type Erratum, type Line, normalize, PLACEHOLDER } from './erratum';
 import { ERRATA } from './messages';
@@ -84,19 +85,21 @@ function compile(entry: Entry, slide: Translated, report: Report): Erratum | und
       return void report([field], error.mistake);
     }
   };
-  const pattern = (field: 'command' | 'output', source: string): RegExp | undefined => {
+  const pattern = (field: 'command' | 'output', source: string, sample: string): RegExp | undefined => {
     try {
-      return new LenientRegExp(source, 'm');
+      const compiled = new BoundedRegExp(source, 'm');
+      compiled.test(sample);
+      return compiled;
     } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
+      if (!(error instanceof SyntaxError || error instanceof PatternLimitError)) throw error;
       return void report([field], ERRATA.pattern(error.message.replace(/^.*: /s, '')));
     }
   };
   const [lines, conditions, fix] = [script('printed'), script('if'), script('fix')];
   const printed = lines?.length === 1 ? lines[0] : undefined;
   if (lines && !printed) report(['printed'], ERRATA.oneLine());
-  const command = printed && pattern('command', entry.command ?? exactly(printed.command));
-  const output = pattern('output', entry.output);
+  const command = printed && pattern('command', entry.command ?? exactly(printed.command), normalize(printed.command));
+  const output = pattern('output', entry.output, '');
   if (output?.test('') && entry.status === undefined) report(['output'], ERRATA.anyFailure());
   if (!printed || !command || !output || !conditions || !fix) return undefined;
   const match = command.exec(normalize(printed.command));

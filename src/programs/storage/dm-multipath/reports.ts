@@ -1,5 +1,7 @@
 /** What `multipathd show` prints. */
 import type { Process } from '../../../shell/process';
+import { failingAtPatternLimit } from '../../../text/regex/limit';
+import type { BlockDevice } from '../../../world/storage';
 import { mapTable, pathRows, pathTable } from './columns';
 import { Config } from './config';
 import { drawn } from './draw';
@@ -32,9 +34,10 @@ export const REPORTS = new Map<string, (process: Process) => string>(
     'maps status': (process: Process) => mapTable(process, '%n %F %Q %N %t %r'),
     devices({ machine }: Process) {
       const settings = new Config(machine);
+      const isBlacklisted = (path: BlockDevice) => failingAtPatternLimit(() => settings.isBlacklisted(path));
       const lines = pathsOf(machine).map(
         (path) =>
-          `    ${path.name} devnode ${settings.isBlacklisted(path) ? 'blacklisted, unmonitored' : 'whitelisted, monitored'}\n`,
+          `    ${path.name} devnode ${isBlacklisted(path) ? 'blacklisted, unmonitored' : 'whitelisted, monitored'}\n`,
       );
       return `available block devices:\n${lines.join('')}`;
     },
