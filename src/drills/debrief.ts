@@ -5,6 +5,7 @@ import { newFindings } from '../lab/grading/no-worse';
 import { settle } from '../lab/grading/settle';
 import { play } from '../lab/prover/play';
 import { setupStagesOf } from '../lab/worlds/lab-world';
+import { PatternLimitError } from '../text/regex/limit';
 import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
 import type { AnswerKey } from './answer-key';
@@ -46,7 +47,8 @@ const CLUE_LINES_MAX = 6;
 
 /**
  * `start` is the world in which this student's run began, so the lines are those that they could have seen. `comparable` is
- * what their input makes of that very world, which `present` isn't if it came from another release.
+ * what their input makes of that very world, which `present` isn't if it came from another release. `dialogues` has the lines that
+ * opened crm's prompt together with what was typed there, by their entries in the history.
  */
 export async function debriefOf(
   lab: Lab,
@@ -54,6 +56,7 @@ export async function debriefOf(
   start: World,
   present: World,
   comparable: World | null = present,
+  dialogues: ReadonlyMap<number, string> = new Map(),
 ): Promise<Debrief> {
   const logs = await logsByCause(lab, key, start);
   const causes: Debrief['causes'][number][] = [];
@@ -61,14 +64,14 @@ export async function debriefOf(
     const way = [];
     for (const clue of clues) {
       const { machine, command, lacks } = clue;
-      const lines = (await clueLines(clue, start)).slice(0, CLUE_LINES_MAX);
+      const lines = (await clueLines(clue, start))?.slice(0, CLUE_LINES_MAX) ?? [new PatternLimitError().message];
       way.push({ machine, command, lines, isAbsence: lacks !== undefined });
     }
     causes.push({ ...cause, isLatent: log === undefined, log: logs?.[at]?.slice(0, LOG_LINES_MAX) ?? null, way });
   }
   const typed = present.history
     .filter(({ kind, time }) => kind === 'command.typed' && time >= start.now)
-    .map(({ machine, facts }) => ({ machine: machine ?? '', command: String(facts.line) }));
+    .map(({ id, machine, facts }) => ({ machine: machine ?? '', command: dialogues.get(id) ?? String(facts.line) }));
   const steps = await repairOf(lab, key, start);
   const model = await settle(lab, (await play(lab, start, steps)).at(-1) as World);
   const [unmet] = unmetRequiredGoals(lab, await grade(lab, model));

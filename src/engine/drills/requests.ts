@@ -20,6 +20,7 @@ import type { Engine } from '../engine';
 import { seedOf } from '../labs/lab-switching';
 import { releaseOf } from '../replay/input-log';
 import { stageOf } from '../replay/stage-of';
+import { crmDialogues } from './crm-dialogues';
 import { prepareDrill } from './prepare';
 import { taskAnswersOf } from './task-requests';
 import { endWarmUp, warmUp } from './warm-up';
@@ -90,7 +91,7 @@ function answersOf(engine: Engine) {
 
       const { world: start } = await engine.startWorlds.of(lab, '', run?.start.seed, toolSetOf(world));
       const comparable = run ? await replayIfUpdated(engine, run, world) : world;
-      return debriefOf(await registry.catalogue.lab(lab), key, start, world, comparable);
+      return debriefOf(await registry.catalogue.lab(lab), key, start, world, comparable, await crmDialogues(engine));
     },
   };
 }
