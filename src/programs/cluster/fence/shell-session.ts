@@ -1,6 +1,7 @@
 import type { Process } from '../../../shell/process';
 import { ClientError, isAlive, openSession, type Session } from '../../network/ssh/client';
 import { type ClientOptions, ConfigError, readClientConfig } from '../../network/ssh/config';
+import { forcedForAgent } from '../../network/ssh/locked-host';
 import { loginOptions } from '../../network/ssh/remote';
 import { fail } from './failures';
 import { type AgentLog, FenceError } from './log';
@@ -49,8 +50,9 @@ export class ShellSession {
     await this.#open(patience);
     const login = loginOptions(process, session, 'dumb');
     const sudo = this.settings.has('use_sudo') ? `${this.settings.get('sudo_path') ?? 'sudo'} ` : '';
+    const line = forcedForAgent(process.world, session.machine, `${sudo}${command}`);
     // A user's profile may choose libvirt's URI. Root needs none, and reading it would slow every monitor down.
-    const argv = ['/bin/bash', session.user === 'root' ? '--noprofile' : '--login', '-c', `${sudo}${command}`];
+    const argv = ['/bin/bash', session.user === 'root' ? '--noprofile' : '--login', '-c', line];
     await this.log.say('DEBUG', `Sent: ${sudo}${command}\n`);
     const { stdout, stderr } = await process.capture(argv, { ...login, executable: '/bin/bash', tty: null });
     if (process.world.machines[session.machine]?.boot !== session.boot) fail('lost');

@@ -4,6 +4,18 @@ import { accountCredentials, findAccount, loginEnvironment } from '../../../shel
 import type { Process, SpawnOptions } from '../../../shell/process';
 import { ClientError, type Session } from './client';
 
+/**
+ * ssh-copy-id runs this in the remote account, with the key as its input. grep and wc count differently only if the last line lacks its
+ * newline. Machines without SELinux have no restorecon.
+ */
+export const APPEND_KEY = `set -e
+keys=~/.ssh/authorized_keys
+test -d ~/.ssh || mkdir -m 700 ~/.ssh
+test -e "$keys" || install -m 600 /dev/null "$keys"
+restorecon -R ~/.ssh 2> /dev/null || true
+test "$(grep -c '' "$keys")" = "$(wc -l < "$keys")" || echo >> "$keys"
+cat >> "$keys"`;
+
 /** What sshd gives to the process that it starts for a session: the account, its shell and its environment. */
 export function loginOptions(
   process: Process,

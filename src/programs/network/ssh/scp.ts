@@ -15,6 +15,7 @@ import {
 } from '../../../machine/files';
 import { globFiles } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
+import { isTerminalLocked } from '../../../simulation/locks';
 import type { Directory, Inode, RegularFile } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import { bsd } from '../../kit/dialects';
@@ -23,6 +24,7 @@ import { readCommandLine } from '../../kit/program';
 import { formatSize, scpSize } from '../../kit/size';
 import { ClientError, type ConnectSettings, openSession, parseDestination, type Session } from './client';
 import { addCommandLineOption, type ClientOptions, ConfigError, readClientConfig } from './config';
+import { HOST_IS_LOCKED } from './locked-host';
 import { report, reportLines } from './log';
 
 const USAGE = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-F ssh_config]
@@ -177,6 +179,8 @@ export async function remoteEnd(
   readClientConfig(process, options, target.host, line.configFile);
   const settings: ConnectSettings = { options, quiet: line.quiet, verbose: line.verbose };
   const session: Session = await openSession(process, target, settings);
+  if (isTerminalLocked(process.world, session.machine)) throw new ClientError(HOST_IS_LOCKED);
+
   const machine = process.world.machines[session.machine];
   const credentials = machine ? credentialsFor(machine, session.user) : undefined;
   if (!credentials) throw new ClientError(`Connection closed by ${session.address} port ${session.port}`);

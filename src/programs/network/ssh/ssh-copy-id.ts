@@ -4,6 +4,7 @@ import type { Process, Program } from '../../../shell/process';
 import { exitWith, failWith } from '../../kit/errors';
 import { ownSyntax } from '../../kit/own-syntax';
 import { parsePublic } from './keys';
+import { APPEND_KEY } from './remote';
 
 const SELF = '/usr/bin/ssh-copy-id';
 
@@ -13,18 +14,6 @@ const USAGE = `Usage: ${SELF} [-h|-?|-f|-n|-s] [-i [identity_file]] [-p port] [-
 \t-s: transfer the key with sftp
 \t-h|-?: show this help
 `;
-
-/**
- * Runs in the remote account, with the key as its input. grep and wc count differently only if the last line lacks its
- * newline. Machines without SELinux have no restorecon.
- */
-const APPEND_KEY = `set -e
-keys=~/.ssh/authorized_keys
-test -d ~/.ssh || mkdir -m 700 ~/.ssh
-test -e "$keys" || install -m 600 /dev/null "$keys"
-restorecon -R ~/.ssh 2> /dev/null || true
-test "$(grep -c '' "$keys")" = "$(wc -l < "$keys")" || echo >> "$keys"
-cat >> "$keys"`;
 
 interface Request {
   identity: string | null;

@@ -16,6 +16,7 @@ import {
   type Session,
 } from './client';
 import { addCommandLineOption, type ClientOptions, ConfigError, readClientConfig } from './config';
+import { forcedCommand } from './locked-host';
 import { report, reportLines } from './log';
 import { loginOptions } from './remote';
 import { overConnection } from './remotetty';
@@ -222,7 +223,8 @@ async function startRemote(
 ): Promise<Child> {
   const login = loginOptions(process, session, tty ? (process.env.TERM ?? 'xterm-256color') : null);
   const name = login.executable.slice(login.executable.lastIndexOf('/') + 1);
-  const argv = command === null ? [`-${name}`] : [name, '-c', command];
+  const allowed = forcedCommand(process.world, session.machine, command);
+  const argv = allowed === null ? [`-${name}`] : [name, '-c', allowed];
   const options: SpawnOptions = { ...login, tty };
   if (noInput) options.stdin = textInput(process, '');
   return process.spawn(argv, options);
