@@ -27,8 +27,8 @@ machines: [node1, node2, node3, node4, host]
 files:
   - {from: files/index.php, machine: node1, to: /root/index.php}
 tolerated: all
-# No check reads the configuration. No disaster makes a stop fail, or starts a fence race between nodes whose one link is also their way to the BMCs.
-exempt: [op stop timeout=100s on-fail=ignore, pcs stonith disable bmc3]
+# No check reads the configuration. No disaster starts a fence race between nodes whose one link is also their way to the BMCs.
+exempt: [pcs stonith disable bmc3]
 staged: true
 customers:
   order: http://192.168.90.200/

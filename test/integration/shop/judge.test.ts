@@ -144,6 +144,7 @@ test.each([
   ['barrier', NO_BARRIERS, 'dark-room'],
   ['first resync was skipped', SKIPPED_SYNC, 'power-cut'],
   ['pg_wal', LOCAL_LOG, 'power-cut'],
+  ['on-fail=ignore', 'node1# pcs resource update mirror op stop timeout=100s on-fail=ignore', 'power-cut'],
 ])('%s gets no verdict where real machines lose orders', { timeout: 180_000 }, async (cause, change, disaster) => {
   const { tile, detail } = await judged('drbd', change, disaster);
 
@@ -160,13 +161,12 @@ test('a standby that confirms before it syncs gets no verdict in a blackout', { 
   expect(detail).toContain('remote_write');
 });
 
-test('a tick says so if only the reset of the frozen machine reopened the shop', { timeout: 180_000 }, async () => {
-  const told = 'When node1 froze, no other machine took over';
+test('a shop that only the reset of the frozen machine reopens gets a cross', { timeout: 180_000 }, async () => {
+  const { tile, detail } = await judged('drbd', 'node1# pcs resource ban shop node2', 'freeze');
 
-  expect((await judged('drbd', 'node1# pcs resource ban shop node2', 'freeze')).detail).toContain(told);
-  expect((await judged('drbd', 'node1# pcs constraint location shop prefers node1', 'freeze')).detail).not.toContain(
-    'froze',
-  );
+  expect(tile).toMatch(/^failed/);
+  expect(detail).toContain('only if node1 is back at once');
+  expect((await judged('drbd', 'node1# pcs constraint location shop prefers node1', 'freeze')).tile).toMatch(/^passed/);
 });
 
 test('a loss that no order by hand would show is explained', { timeout: 180_000 }, async () => {

@@ -29,6 +29,12 @@ function actionsOf({ cluster, services }: Configuration): Action[] {
   });
 }
 
+/** The resources that count as stopped or demoted although that failed. */
+export const withIgnoredStop = (configuration: Configuration): string[] =>
+  actionsOf(configuration).flatMap(({ task, onFail, primitive }) =>
+    ['stop', 'demote'].includes(task) && onFail === 'ignore' && !isObserver(primitive) ? primitive.baseId : [],
+  );
+
 /** One observation for each place where a setting is written. */
 function byOrigin(actions: readonly Action[], name: 'on-fail' | 'timeout' = 'on-fail'): Observation[] {
   const correction = ({ configured, task }: Action) =>

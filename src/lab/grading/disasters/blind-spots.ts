@@ -1,5 +1,9 @@
 /** What could decide a disaster on real machines, and does nothing here. */
 
+import { clustersOf } from '../../../analysis/facts/clusters';
+import { readConfiguration } from '../../../analysis/review/cib/configuration';
+import { withIgnoredStop } from '../../../analysis/review/cib/recovery';
+import { listed } from '../../../analysis/review/rule';
 import { logDirectoryOf, type OrderFile } from '../../../analysis/shop/order-files';
 import { storagePartsOf } from '../../../analysis/shop/storage-parts';
 import { entryOf } from '../../../kernel/records';
@@ -91,8 +95,17 @@ function skippedSync({ world, needs }: OpenShop): Translated[] {
     .flatMap(({ disk }) => (uuids.some((uuid) => uuid === disk?.meta.uncopied) ? MESSAGES.skippedSync : []));
 }
 
+/** No disaster makes a stop fail. */
+function ignoredStops({ world }: OpenShop): Translated[] {
+  const resources = clustersOf(world).flatMap(({ cib }) =>
+    withIgnoredStop(readConfiguration(cib, world.epoch + world.now)),
+  );
+  return resources.length > 0 ? [MESSAGES.ignoredStop(listed(resources))] : [];
+}
+
 const BLIND_SPOTS: readonly (readonly [readonly DisasterKind[], (shop: OpenShop) => Translated[]])[] = [
   [DISASTER_KINDS, unsimulatedSettings],
+  [HITS_MACHINE, ignoredStops],
   [HITS_DATABASE, databaseSettings],
   [HITS_DATABASE, commitLevel('off')],
   [['blackout'], commitLevel('remote_write')],

@@ -81,7 +81,7 @@ async function judge({ under, within, lab }: Disaster, world: World, pause?: Pau
     const run = trial.hasRejoin && !played.breach ? await playRejoin(played, within, pause) : played;
     if (run.breach) return broken(withCauses(run.breach, run), run.moments, trial.title);
 
-    survived.push({ ...run, title: trial.title, shop: trial.shop, sleeper: trial.scenario.sleeper });
+    survived.push({ ...run, title: trial.title, shop: trial.shop });
   }
   if (survived.length === 0)
     return (under.includes('replication') && brokenReplication(open)) || unneeded(under, open.world);

@@ -234,8 +234,12 @@ export const MESSAGES = {
     }),
   },
   unreplaced: (machine: string): Translated => ({
-    ko: `${machine} 머신이 멈췄을 때 다른 머신이 넘겨받지 않았고, 그 머신이 돌아와서 다시 열렸습니다. 실제 서버는 부팅에 몇 분이 걸릴 수 있습니다.`,
-    en: `When ${machine} froze, no other machine took over, and the shop waited for it to return. A real server can take minutes to boot.`,
+    ko: `${machine} 머신이 곧바로 돌아와야만 쇼핑몰이 다시 열립니다. 실제 서버는 부팅에 몇 분이 걸릴 수 있으므로, 이 테스트에서는 펜싱된 뒤에 꺼진 채로 두었습니다.`,
+    en: `The shop reopens only if ${machine} is back at once. A real server can take minutes to boot, so here it stayed off after it was fenced.`,
+  }),
+  ignoredStop: (resources: string): Translated => ({
+    ko: `${resources} 리소스는 중지에 실패해도 무시하도록(on-fail=ignore) 설정되어 있습니다. 이 테스트에서는 중지가 실패하지 않지만, 실제 머신에서는 리소스가 두 곳에서 실행되어 주문을 잃을 수 있습니다.`,
+    en: `A failed stop of ${resources} is ignored (on-fail=ignore). No stop fails in this test, but on real machines the resource could run twice and lose orders.`,
   }),
   bmcAnswered: {
     ko: '전원이 나간 머신의 BMC는 계속 응답했습니다.',

@@ -56,7 +56,7 @@ async function cutPower(copy: ShopCopy, { machine, isSudden }: NonNullable<Scena
  */
 async function wake(copy: ShopCopy, name: string, within: number): Promise<Breach | null> {
   const machine = entryOf(copy.start.machines, name);
-  if (!machine || entryOf(copy.world.machines, name)?.power !== 'paused') return null;
+  if (!machine || copy.dead.has(name) || entryOf(copy.world.machines, name)?.power !== 'paused') return null;
 
   const cuts = clusterPeers(copy.start, machine).map(
     (peer): Fault => ({ kind: 'link', from: name, to: peer.name, cut: true }),
@@ -86,7 +86,8 @@ function audit(copy: ShopCopy): Breach | null {
 
 /** Causes a scenario's faults, and follows the shop until it is at rest. */
 async function endure(scenario: Scenario, copy: ShopCopy, within: number): Promise<Breach | null> {
-  const { strike, powerCut, sleeper, mayStayClosed = false } = scenario;
+  const { strike, powerCut, sleeper, staysOff, mayStayClosed = false } = scenario;
+  if (staysOff && sleeper !== undefined) copy.doomed.add(sleeper);
   copy.setExcused(mayStayClosed);
   if (!amidOrders(copy, () => strike(copy))) return unjudged(MESSAGES.impossible);
 
@@ -100,6 +101,7 @@ async function endure(scenario: Scenario, copy: ShopCopy, within: number): Promi
 
 async function repair({ powerCut, lostMachine }: Scenario, copy: ShopCopy, within: number): Promise<Breach | null> {
   copy.setExcused(false);
+  copy.doomed.clear();
   const atRest = copy.world;
   repairHardware(copy, lostMachine);
 
@@ -112,6 +114,16 @@ async function repair({ powerCut, lostMachine }: Scenario, copy: ShopCopy, withi
     if (powerCut && !copy.isOpen) await unlockLastPrimary(copy, powerCut.machine);
   };
   return (await watchUntilRest(copy, { within, step })) ?? audit(copy);
+}
+
+/** A simulated machine boots far faster than a server, so its return may be all that reopened the shop. */
+function wasBackFirst(name: string, { moments }: Run): boolean {
+  const firstBoot = entryOf(moments[0].machines, name)?.boot;
+
+  return moments.some(({ machines, shop }) => {
+    const machine = entryOf(machines, name);
+    return machine?.power === 'running' && machine.boot !== firstBoot && shop?.waitingSince !== null;
+  });
 }
 
 const sharedRuns = weakMemoize((_: World) => new Map<string, Run>());
@@ -134,7 +146,13 @@ export async function playScenario(scenario: Scenario, start: World, within: num
   const run = { breach, outage, longestWaitMs, rescues, absentees, moments, beforeRepair, world };
 
   if (key !== undefined && !breach) sharedRuns(start).set(key, run);
-  return run;
+
+  const { sleeper, staysOff } = scenario;
+  if (breach || sleeper === undefined || staysOff || !wasBackFirst(sleeper, run)) return run;
+
+  const slow = await playScenario({ ...scenario, staysOff: true }, start, within, pause);
+  if (!slow.breach) return run;
+  return { ...slow, breach: { ...slow.breach, reason: joined(slow.breach.reason, MESSAGES.unreplaced(sleeper)) } };
 }
 
 /** Continues a run with an administrator who brings its machines back into service. */

@@ -20,6 +20,8 @@ export interface Scenario {
   readonly powerCut?: { readonly machine: string; readonly isSudden: boolean };
   /** It wakes once the shop is at rest, unless something has reset it. */
   readonly sleeper?: string;
+  /** Once something has reset the sleeper, it stays off until the repair. */
+  readonly staysOff?: true;
   /** The wait counts only from the repair. */
   readonly mayStayClosed?: true;
   /** It never returns. */

@@ -58,6 +58,8 @@ export class ShopCopy {
   readonly sandbox: Sandbox;
   /** Machines that stay off, even if fencing switches them on. Their return would hide that no other can take over. */
   readonly dead = new Set<string>();
+  /** Frozen machines that join the dead once they are reset. */
+  readonly doomed = new Set<string>();
   /** The administrator's commands that customers had to wait for. */
   readonly rescues: Command[] = [];
   /** Those that have ended. */
@@ -194,6 +196,9 @@ export class ShopCopy {
   }
 
   #keepDead(until: Millis): void {
+    for (const name of this.doomed)
+      if (entryOf(this.world.machines, name)?.power === 'booting' && this.doomed.delete(name)) this.dead.add(name);
+
     for (const fault of faultsToKeepDead(this.world, [...this.dead], until)) {
       // As a fault, `off` would also pull the cords that feed the BMC.
       if (fault.kind === 'power' && fault.action === 'off') this.kill(fault.machine);

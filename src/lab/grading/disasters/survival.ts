@@ -11,8 +11,6 @@ export interface Survived extends Run {
   readonly title: Translated;
   /** As it was before the trial. */
   readonly shop: OpenShop;
-  /** The machine that froze. */
-  readonly sleeper?: string;
 }
 
 /** Waiting for a person is worse than any outage that ends without one. */
@@ -43,16 +41,6 @@ export function choresAfter(runs: readonly Run[]): Translated[] {
   });
 }
 
-/** The frozen machines that alone took orders, so that the shop's return depended on how fast they boot. */
-function unreplaced(runs: readonly Survived[]): Translated[] {
-  const machines = runs.flatMap(({ sleeper, shop, beforeRepair, outage }) => {
-    const receipts = beforeRepair.shop?.orders.slice(shop.world.shop?.orders.length) ?? [];
-    return sleeper && outage.ms > 0 && receipts.every(({ server }) => server === sleeper) ? sleeper : [];
-  });
-
-  return [...new Set(machines)].map(MESSAGES.unreplaced);
-}
-
 /** `limits` say what the trials don't show. */
 export function survival(runs: readonly Survived[], limits: readonly Translated[]): Comparison {
   const worst = runs.reduce(worseRun);
@@ -62,7 +50,7 @@ export function survival(runs: readonly Survived[], limits: readonly Translated[
 
   return {
     isWorse: false,
-    detail: joined(MESSAGES.kept(runs.length), told, ...chores, ...unreplaced(runs), ...limits),
+    detail: joined(MESSAGES.kept(runs.length), told, ...chores, ...limits),
     tried: runs.map(({ title }) => title),
     scenario: worst.title,
     summary: { outcome: isChoreUntold ? OUTCOMES.withChores(outcome) : outcome, outageMs },
