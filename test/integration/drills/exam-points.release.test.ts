@@ -69,6 +69,11 @@ test.each([
   ['only the hidden fault', '', false],
   ["a typo in Apache's configuration", 'nodes# echo Lisen 81 > /etc/httpd/conf.d/port.conf', true],
   ['a broken corosync.conf', 'a# pcs cluster stop --all\nnodes# echo } >> /etc/corosync/corosync.conf', true],
+  [
+    'damage in the CIB and in a file',
+    'a# pcs property set maintenance-mode=true\nnodes# echo Lisen 81 > /etc/httpd/conf.d/port.conf',
+    true,
+  ],
   ['maintenance mode', 'a# pcs property set maintenance-mode=true', true],
 ])('a right task keeps its points beside %s', SLOW, async (_, script, isDamaged) => {
   expect(await resultAfterAddress(script)).toEqual({ earned: { 'task-second-address': 10 }, total: 10, isDamaged });

@@ -7,6 +7,9 @@ import { restarted } from '../restart';
 import { changedEntries, restoreEntries } from './cib-entries';
 import { changedFiles, restoreFiles } from './etc-files';
 
+/** Each costs several restarts. */
+const CULPRITS_MAX = 6;
+
 const onlineCount = (world: World) => clustersOf(world)[0]?.nodes.filter(({ online }) => online).length ?? 0;
 
 /** A restarted copy that is sound, with few of the student's changes undone. Null if undoing them all doesn't help. */
@@ -21,8 +24,8 @@ export async function withoutDamage(
   const files = changedFiles(start, handedIn);
   const changes = [...entries, ...files];
 
-  async function soundCopy(from: number, to: number): Promise<World | null> {
-    const isUndone = (change: string) => changes.slice(from, to).includes(change);
+  async function soundCopy(undone: readonly string[]): Promise<World | null> {
+    const isUndone = (change: string) => undone.includes(change);
 
     let sandbox = new Sandbox(handedIn);
     restoreFiles(sandbox, start, files.filter(isUndone));
@@ -39,15 +42,25 @@ export async function withoutDamage(
     return (await isSound({ ...copy })) ? copy : null;
   }
 
-  const all = await soundCopy(0, changes.length);
+  const all = await soundCopy(changes);
   if (!all) return null;
 
-  const prefix = await fewest(0, { count: changes.length, world: all }, (count) => soundCopy(0, count));
-  if (prefix.count <= 1) return prefix.world;
+  // Undoing the culprits and the first `rest.count` changes always helps. The last of the fewest such changes is a culprit too.
+  const culprits: string[] = [];
+  let rest: Success = { count: changes.length, world: all };
+  const undoFirst = (count: number) => soundCopy([...changes.slice(0, count), ...culprits]);
 
-  // Usually one change did the damage, and it is then the last of these.
-  const undoLast = (count: number) => soundCopy(prefix.count - count, prefix.count);
-  return (await undoLast(1)) ?? (await fewest(2, prefix, undoLast)).world;
+  while (culprits.length < CULPRITS_MAX) {
+    rest = await fewest(culprits.length > 0 ? 1 : 0, rest, undoFirst);
+    if (rest.count <= 1) break;
+
+    culprits.push(changes[rest.count - 1] as string);
+    const alone = await soundCopy(culprits);
+    if (alone) return alone;
+
+    rest = { ...rest, count: rest.count - 1 };
+  }
+  return rest.world;
 }
 
 interface Success {
