@@ -44,7 +44,8 @@ goals:
     settling: '!idle'
     checks:
       - running: httpd_group
-      - holds: file(runs('httpd_group'), '/proc/mounts').contains('lv_ha_httpd ')
+      # Naming the volume group lets a step refuse a demonstration's volume here too.
+      - holds: has(lvm('node1').vgs.vg_ha_lvm) && file(runs('httpd_group'), '/proc/mounts').contains('lv_ha_httpd ')
         otherwise:
           ko: httpd_group이 실행 중인 노드에 lv_ha_httpd가 마운트되어 있지 않습니다.
           en: lv_ha_httpd is not mounted where httpd_group runs.

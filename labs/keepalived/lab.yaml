@@ -29,8 +29,10 @@ goals:
         holds: machines.$node.units.keepalived.active
         otherwise: {ko: $node에서 keepalived가 실행되고 있지 않습니다., en: keepalived isn't running on $node.}
       - &held
-        holds: "['node1', 'node2'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)"
-        otherwise: {ko: 어느 노드에도 이 주소가 없습니다., en: Neither node has the address.}
+        holds: >-
+          ['node1', 'node2'].exists(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1
+          && '192.168.90.200' in machines[n].vrrpAddresses)
+        otherwise: {ko: 어느 노드에도 keepalived가 부여한 주소가 없습니다., en: keepalived has put the address on neither node.}
       - &single
         holds: &one size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 1
         otherwise: {ko: 두 노드 모두 이 주소를 가지고 있습니다., en: Both nodes have the address.}
@@ -47,6 +49,9 @@ goals:
     checks:
       - holds: reached('elect') && size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 2
         otherwise: {ko: 두 노드가 아직 갈라지지 않았습니다., en: The nodes haven't been split yet.}
+      - each: [node1, node2]
+        holds: "'192.168.90.200' in machines.$node.vrrpAddresses"
+        otherwise: {ko: $node에 주소는 있지만 keepalived가 마스터는 아닙니다., en: "$node has the address, but its keepalived isn't master."}
 
   - id: serve
     latent: true
@@ -57,6 +62,11 @@ goals:
       - *running
       - *held
       - *single
+      - after:
+          - run: {machine: node3, command: echo fresh > /var/www/html/fresh.html}
+          - run: {machine: node4, command: echo fresh > /var/www/html/fresh.html}
+        probe: {machine: host, run: curl -fsSm 3 192.168.90.200/fresh.html | grep fresh}
+        otherwise: {ko: 이 주소로 보낸 요청이 node3과 node4의 웹 서버에 닿지 않습니다., en: Requests to the address don't reach the web servers of node3 and node4.}
       - each: [node1, node2]
         probe: {machine: $node, run: 'systemctl stop haproxy; sleep 15; curl -fsm 3 192.168.90.200 | grep "node[34]"', limit: 30}
         otherwise: {ko: 복사본에서 $node의 HAProxy를 중지하자 웹 사이트가 응답하지 않았습니다., en: 'In a copy where HAProxy was stopped on $node, the website did not answer.'}

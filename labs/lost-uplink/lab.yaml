@@ -163,6 +163,12 @@ exam:
       - fault: {kind: heal}
       - fault: {kind: link, network: internal, from: spare(vip), to: host, cut: true}
     expect:
+      # A website that never moved would be reached again now, only because the fault has moved.
+      - within: 0
+        probe: {machine: runs(vip), run: '! ping -c 1 -W 1 192.168.90.1'}
+        text:
+          ko: 웹 사이트가 90초 안에 첫 노드를 떠나 다른 노드로 이동해 있습니다.
+          en: The website has left the first node for the other within 90 seconds.
       - &served
         within: 90
         servedAt: {address: http://192.168.90.200/, from: host}

@@ -65,13 +65,14 @@ goals:
         otherwise:
           ko: $node의 /etc/exports도 이 볼륨을 내보냅니다.
           en: /etc/exports on $node also exports this volume.
-      - state:
-          node1-3:
-            export /home/nfs_directory permanent: false
-            export /home/nfs_directory/nfs_data permanent: false
+      - each: [node1, node2, node3]
+        probe:
+          machine: $node
+          run: |-
+            ! cat /etc/exports.d/*.exports 2> /dev/null | grep -E '^\s*"?/+home/+nfs_directory([/"[:space:]]|$)'
         otherwise:
-          ko: /etc/exports.d의 파일도 이 볼륨을 내보냅니다.
-          en: A file in /etc/exports.d also exports this volume.
+          ko: $node의 /etc/exports.d에 있는 파일도 이 볼륨을 내보냅니다.
+          en: A file in /etc/exports.d on $node also exports this volume.
       - holds: resources('nfsserver|nfs-server|nfs-server.service').exists(r, 'nfs_group' in r.parents)
         otherwise:
           ko: NFS 서버 리소스가 nfs_group에 없습니다.

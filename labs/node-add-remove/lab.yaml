@@ -56,6 +56,12 @@ goals:
         otherwise: {ko: node3이 아직 corosync.conf에 있습니다. 중지하는 것만으로는 제거되지 않습니다., en: node3 is still in corosync.conf. Stopping a node does not remove it.}
       - holds: '!machines.node3.cluster.configured'
         otherwise: {ko: node3에 클러스터 설정 파일이 남아 있습니다., en: node3 still has its cluster configuration.}
+      - holds: >-
+          !machines.node3.cluster.running && machines.node1.cluster.running
+          && machines.all(m, !machines[m].cluster.link0.exists(name, name.startsWith('node3')))
+        otherwise:
+          ko: 설정 파일만 바뀌었고, 실행 중인 클러스터에서는 node3이 빠지지 않았습니다.
+          en: Only the files have changed. The running cluster hasn't let node3 go.
 
   - id: four-nodes
     text:
@@ -185,6 +191,16 @@ hints:
     nudge: {ko: node3에 /etc/corosync/corosync.conf가 남아 있습니까?, en: Does node3 still have an /etc/corosync/corosync.conf?}
     diagnosis: {ko: 다른 노드에서는 제거되었지만 node3에는 설정이 남아 있습니다., en: 'The other nodes have removed node3, but its own configuration remains.'}
     command: {machine: node3, type: pcs cluster destroy}
+  - goal: node3-removed
+    when: machines.node3.cluster.running
+    nudge: {ko: node3에서 corosync가 아직 실행 중입니까?, en: Does corosync still run on node3?}
+    diagnosis: {ko: 설정 파일을 지워도 데몬은 계속 실행됩니다., en: A daemon goes on running when its file is gone.}
+    command: {machine: node3, type: systemctl stop pacemaker corosync}
+  - goal: node3-removed
+    when: machines.node1.cluster.link0.exists(name, name.startsWith('node3'))
+    nudge: {ko: corosync-cmapctl nodelist를 확인합니다., en: Check corosync-cmapctl nodelist.}
+    diagnosis: {ko: 바꾼 파일은 모든 노드에 복사하고 다시 읽어야 적용됩니다., en: 'A changed file counts once every node has it, and has reloaded it.'}
+    command: {machine: node1, type: pcs cluster sync; pcs cluster reload corosync}
 
   - goal: four-nodes
     when: "!machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))"

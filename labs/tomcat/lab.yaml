@@ -36,6 +36,13 @@ goals:
       en: The blog answers on port 8080 of 192.168.90.220.
     settling: '!idle'
     succeeds: &blog node4# curl -fsSm 3 192.168.90.220:8080/ | grep 'Cluster blog'
+    checks:
+      - after:
+          - run: {machine: runs(IPaddr2 ip=192.168.90.220), command: pkill -STOP java}
+        probe: {machine: node4, run: '! curl -fsm 1 192.168.90.220:8080/'}
+        otherwise:
+          ko: 이 페이지를 제공하는 것은 Tomcat이 아닙니다.
+          en: It isn't Tomcat that serves this page.
 
   - id: colocated
     text:

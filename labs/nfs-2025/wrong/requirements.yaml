@@ -56,3 +56,7 @@
 - says: Only the cluster may export the volume
   append: node2# echo '/home/nfs_directory/nfs_data 192.168.90.0/24(rw,sync)' >> /etc/exports
   fails: export
+
+- says: Only the cluster may export the volume
+  append: node2# echo '"/home/nfs_directory/nfsinfo" 192.168.90.0/24(rw,sync)' > /etc/exports.d/info.exports
+  fails: export

@@ -61,6 +61,8 @@ export interface MachineFacts {
   readonly mounted: readonly string[];
   /** The state of each guest that a node runs, by name: `booting`, `running`, `paused`, `failed` and others. */
   readonly guests: Readonly<Record<string, string>>;
+  /** The virtual addresses of which its keepalived is master. */
+  readonly vrrpAddresses: readonly string[];
   readonly hostname: string;
   /** Addresses by interface name, e.g. `machines.node1.addresses.eth1`. */
   readonly addresses: Readonly<Record<string, readonly string[]>>;
@@ -211,6 +213,9 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       defaultRoutes: routes.flatMap(({ destination, device }) => (destination === 'default' ? device : [])),
       mounted: Object.entries(machine.volumes ?? {}).flatMap(([device, { disk }]) => (disk ? device : [])),
       guests: Object.fromEntries(guestsOn(machine).map((guest) => [guest.name, guestState(guest)])),
+      vrrpAddresses: (machine.keepalived?.instances ?? []).flatMap(({ state, config }) =>
+        state === 'MASTER' ? config.addresses.map(({ address }) => address) : [],
+      ),
       hostname: machine.hostname,
       addresses: byNic(({ addresses }) => addresses.map(({ address }) => address)),
       cidrs: byNic(({ addresses }) => addresses.map(({ address, prefix }) => `${address}/${prefix}`)),

@@ -5,7 +5,8 @@
 import { AUTHKEY } from '../../corosync/authkey';
 import { COROSYNC_CONF } from '../../corosync/config';
 import { entryOf } from '../../kernel/records';
-import { exists, readFileIfThere } from '../../machine/files';
+import { readFileIfThere } from '../../machine/files';
+import { timesNaming } from '../../programs/system/packages/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { isAnywhereIn } from './traces';
@@ -16,11 +17,20 @@ interface Thing {
   existedIn(start: World, mark: string): boolean;
 }
 
+/** Parts of the key count too, and so does the cluster's UUID, because the key may have been edited or replaced. */
+function clusterMarks(machine: Machine): string[] {
+  const configuration = readFileIfThere(machine, COROSYNC_CONF);
+  if (configuration === undefined) return [];
+
+  const key = readFileIfThere(machine, AUTHKEY) ?? '';
+  return [key, ...(key.match(/.{64}/gs) ?? []), ...(configuration.match(/(?<=cluster_uuid:\s*)\w+/) ?? [])];
+}
+
 const THINGS: ReadonlyMap<string, Thing> = new Map([
   [
     'cluster',
     {
-      marksOn: (machine) => (exists(machine, COROSYNC_CONF) ? [readFileIfThere(machine, AUTHKEY) ?? ''] : []),
+      marksOn: clusterMarks,
       existedIn: isAnywhereIn,
     },
   ],
@@ -28,9 +38,10 @@ const THINGS: ReadonlyMap<string, Thing> = new Map([
 ]);
 
 const packageNamed = (name: string): Thing => ({
-  marksOn({ packages }) {
-    const installed = entryOf(packages, name);
-    return installed ? [String(installed.installedAt)] : [];
+  marksOn(machine) {
+    const installed = entryOf(machine.packages, name);
+    // dnf's history still has a package that was removed before a snapshot.
+    return [...(installed ? [installed.installedAt] : []), ...timesNaming(machine, name)].map(String);
   },
   existedIn: ({ epoch, now }, installedAt) => Number(installedAt) < epoch + now,
 });
@@ -45,5 +56,5 @@ export function isBroughtBack(world: World, name: string): boolean {
 
   const marksIn = ({ machines }: World) => Object.values(machines).flatMap(thing.marksOn);
   const inSight = marksIn(start);
-  return marksIn(world).some((mark) => !inSight.includes(mark) && thing.existedIn(start, mark));
+  return marksIn(world).some((mark) => !inSight.some((each) => each.includes(mark)) && thing.existedIn(start, mark));
 }

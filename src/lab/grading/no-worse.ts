@@ -17,6 +17,8 @@ import { harmfulReboot } from './harmful-reboot';
 import { guardedDataLoss } from './kept/guarded-data';
 import { recordScenario } from './stress-check';
 import { costlyCrashes } from './weaknesses/crashes';
+import { imitations } from './weaknesses/imitations';
+import { openAccess } from './weaknesses/open-access';
 import { addedSince } from './weaknesses/weakness';
 
 type NoWorse = NonNullable<Trial['noWorse']>;
@@ -34,6 +36,9 @@ const HIDDEN = {
   en: "Every scenario went as well as before, but the configuration still has a weakness that the healthy cluster didn't have. A hint shows where.",
 };
 
+/** No scenario shows these. */
+const shortcutsIn = (world: World) => [...openAccess(world), ...imitations(world)];
+
 /** Unless `explains`, it stops at the first thing that is worse, and the detail may give a cause away. */
 export async function compareWithHealthy(noWorse: NoWorse, present: World, explains: boolean): Promise<Comparison> {
   const { lab, after } = noWorse;
@@ -42,6 +47,9 @@ export async function compareWithHealthy(noWorse: NoWorse, present: World, expla
   if (loss) return { isWorse: true, detail: loss, moments: [present] };
 
   const [healthy] = stages;
+  const [shortcut] = addedSince(healthy, shortcutsIn(healthy), present, shortcutsIn(present));
+  if (shortcut) return { isWorse: true, detail: joined(WEAKENED, shortcut.text), moments: [present] };
+
   let world = present;
   try {
     if (await firstRegression(healthy, present, noWorse)) world = await afterCommands(after, present);

@@ -15,6 +15,8 @@ import { type Failure, NO_CLUSTER } from './failure';
 import { unwatched } from './invariants';
 import { unaskedDataChange } from './kept/exact-data';
 import { standingDanger } from './standing-danger';
+import { imitations } from './weaknesses/imitations';
+import { openAccess } from './weaknesses/open-access';
 import { openFirewalls } from './weaknesses/open-firewalls';
 import { addedSince, type Weakness } from './weaknesses/weakness';
 
@@ -58,6 +60,8 @@ const weaknessesIn = weakMemoize(async (world: World): Promise<Weakness[]> => {
   return [
     ...findings.map(({ rule, reason, ...finding }) => ({ ...finding, id: rule, advice: reason })),
     ...stoppedFirewalls(world),
+    ...openAccess(world),
+    ...imitations(world),
     ...(await openFirewalls(await checkBaselineOf(unwatched(world)), () => true)),
   ];
 });

@@ -31,6 +31,18 @@ const CASES = [
     risky: 'node1# crm_attribute -n stonith-enabled -v no',
     safe: 'node1# pcs property set stonith-enabled=false; pcs property set stonith-enabled=true',
   },
+  {
+    says: "/etc/rc.d/rc.local runs as root by itself, or lets others do so. Quorate can't tell",
+    lab: 'lvm',
+    risky: 'node1# echo touch /root/booted >> /etc/rc.d/rc.local',
+    safe: 'node1# dnf -y install httpd cronie; systemctl enable httpd',
+  },
+  {
+    says: 'can read the key in /etc/corosync/authkey',
+    lab: 'lvm',
+    risky: 'node1# chmod 644 /etc/corosync/authkey',
+    safe: 'node1# chmod 640 /etc/corosync/authkey',
+  },
   { says: 'ACLs protect only the CIB', lab: 'lvm', risky: 'node1# pcs acl enable', safe: 'node1# pcs acl disable' },
   {
     says: '33060/tcp opens a port on which nothing listens',
@@ -154,6 +166,15 @@ for (const { says, lab: id, risky, safe } of CASES)
     expect(await saidFor(risky)).toContain(says);
     expect(await saidFor(safe)).not.toContain(says);
   });
+
+test('a stopped site whose service stays enabled gets a caution', RELEASE_ONLY, async () => {
+  const exercise = await courseLab('dr-2025');
+  const script = (exercise.lab.files['solution.sh'] as string).replace(/^.*resource disable.*\n/m, '');
+  const { cautions } = await reportOn(exercise, script);
+
+  expect(cautions.find(({ id }) => id === 'addressTwice')?.text.en).toContain('192.168.10.250 is still enabled');
+  expect((await reportOn(exercise, '…')).cautions.map(({ id }) => id)).not.toContain('addressTwice');
+});
 
 test("the model solution's cautions are told without its commands, unless the work has them too", async () => {
   const exercise = await courseLab('first-cluster');

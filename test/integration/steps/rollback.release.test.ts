@@ -1,6 +1,7 @@
 // Students who hide the demonstration while the exercise begins, and honest ones who take another way than the slides.
 import { describe, expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
+import { isBroughtBack } from '../../../src/lab/expressions/brought-back';
 import type { Lab } from '../../../src/lab/format/model';
 import { lastResort } from '../../../src/lab/grading/advice';
 import { grade } from '../../../src/lab/grading/goals';
@@ -67,15 +68,18 @@ const onAll = (command: string) => `host# for n in node{1..4}; do virsh ${comman
 const SNAPSHOT = onAll('snapshot-create-as $n demo');
 const REVERT = `${onAll('snapshot-revert $n demo --running')}host# sleep 60\n`;
 
-test('any package shows a demonstration that is brought back, and may be installed again', SLOW, async () => {
+test.each([
+  ['as it was', ''],
+  ['without the package', '; dnf -y remove zip'],
+])('any package shows a demonstration that is brought back %s, and may be installed again', SLOW, async (_, more) => {
   const day = dayCatalogue({ 'day/lab.yaml': DAY_YAML.replace('ends: all', 'ends: all\n      rebuilds: [zip]') });
   const [slides, exercise] = [await day.load('day--notes--slides'), await day.lab('day--notes')];
   const world = await typed(
     slides.lab,
     await slides.start(1),
-    `node1# mkdir notes; touch notes/today; dnf -y install zip
+    `node1# mkdir notes; touch notes/today; dnf -y install zip${more}
 host# virsh snapshot-create-as node1 demo
-node1# rm notes/today; dnf -y remove zip`,
+node1# rm notes/today; dnf -y remove zip; : > /var/lib/dnf/history.log`,
   );
   const pointsFor = async (script: string) => {
     const { met, points } = await attempt(slides.lab, exercise, world, script);
@@ -123,6 +127,15 @@ describe('cluster', SLOW, () => {
     );
     expect(met).toContain('node3-removed');
     expect(points).toBe(0);
+  });
+
+  test('a demonstration whose key was edited is still known', async () => {
+    const { exercise, shown } = await step();
+    const next = await course.lab('whole-course--members');
+    const hidden = await typed(exercise, shown, 'node1-4# mv /etc/corosync /root/kept');
+    const edited = 'node1# mv /root/kept /etc/corosync; echo more >> /etc/corosync/authkey';
+
+    expect(isBroughtBack(await typed(next, entered(next, hidden, 1), edited), 'cluster')).toBe(true);
   });
 
   test('a student who skips the demonstration passes', async () => {

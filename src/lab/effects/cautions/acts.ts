@@ -4,6 +4,7 @@ import { type Primitive, primitivesIn } from '../../../analysis/facts/primitives
 import { unitFacts } from '../../../analysis/facts/units';
 import { withPermanentFirewall } from '../../../analysis/review/machines/after-boot';
 import { entryOf } from '../../../kernel/records';
+import { knownPackage } from '../../../machine/packages/install';
 import { modeOf } from '../../../machine/selinux/mode';
 import { devicePath } from '../../../storage/devices';
 import type { DrbdResource } from '../../../world/drbd';
@@ -15,6 +16,7 @@ import { nameIn, resourceIn } from '../fact';
 import { effectsBetween, factOf } from '../facts';
 import { permissiveParts, unprotectedMirrors, withFenceDevices } from './conditions';
 import { fencedOverClusterNetwork } from './fence-network';
+import { privilegedFiles } from './privileged';
 import type { Step } from './step';
 
 const devicesIn = (world: World, machine: string) => entryOf(world.machines, machine)?.devices ?? {};
@@ -102,6 +104,21 @@ export const relaxedSelinux = (step: Step): string[] =>
     // A mode that comes with a restart is the file's doing.
     const known = [...permissiveParts(earlier), ...(hasRestarted ? [later.name] : [])];
     return permissiveParts(later).filter((part) => !known.includes(part));
+  });
+
+/** What a package brings along is not the student's. */
+export const privilegedEdits = (step: Step): string[] =>
+  machinePairs(step).flatMap(({ earlier, later }) => {
+    if (earlier.root === later.root) return [];
+
+    const known = privilegedFiles(earlier);
+    const isPackaged = (path: string, content: string) =>
+      Object.keys(later.packages).some((name) =>
+        knownPackage(later, name)?.files?.some((file) => file.path === path && file.content === content),
+      );
+    return [...privilegedFiles(later)].flatMap(([path, content]) =>
+      known.get(path) === content || isPackaged(path, content) ? [] : path,
+    );
   });
 
 /** The condition comes and goes with the nodes, so a step must also have changed a definition. */

@@ -1,7 +1,9 @@
 /** States of a world that deserve a caution. Each function names the things that are in that state. */
+import type { Cluster } from '../../../analysis/facts/clusters';
 import { isSame } from '../../../analysis/facts/meaning';
 import { primitivesIn } from '../../../analysis/facts/primitives';
 import { lacksFirewall } from '../../../analysis/facts/units';
+import { addressesOf, configurationOf } from '../../../analysis/judge/services';
 import { profileOf } from '../../../machine/distribution/profile';
 import { filesBelow } from '../../../machine/file-tree';
 import { readFileIfThere } from '../../../machine/files';
@@ -9,9 +11,12 @@ import { configuredMode, modeOf, permissiveTypes } from '../../../machine/selinu
 import { matchesPattern } from '../../../shell/bash/pattern';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import type { Element } from '../../../world/xml';
+import { childNamed, descendant } from '../../../xml/walk';
 import { clusterEntries } from '../../grading/state/cluster';
 import { clustersByName } from '../cibs';
 import { factOf } from '../facts';
+import { privilegedFiles, readableKeys } from './privileged';
 import { worldWritablePaths } from './writable';
 
 type Condition = (world: World) => string[];
@@ -98,6 +103,30 @@ export const withPermissiveSelinux = onMachines((_, machine) =>
 export const withoutFirewall = machinesThat(lacksFirewall);
 
 export const worldWritable = onMachines((_, machine) => worldWritablePaths(machine));
+
+export const exposedKeys = onMachines((_, machine) => readableKeys(machine));
+
+export const privileged = onMachines((_, machine) => [...privilegedFiles(machine).keys()]);
+
+const enabledAddresses = ({ cib }: Cluster) =>
+  configurationOf(childNamed(cib, 'configuration') as Element)
+    .services.filter(({ isDisabled }) => !isDisabled)
+    .flatMap(addressesOf);
+
+/** The addresses that a stopped cluster would start beside one that runs. A ticket would hold it back. */
+export const awaitedTwice: Condition = (world) => {
+  const clusters = [...clustersByName(world).values()];
+  if (clusters.length < 2) return [];
+
+  const served = clusters.filter(({ nodes }) => nodes.length > 0).flatMap(enabledAddresses);
+  const hasTickets = ({ cib }: Cluster) =>
+    descendant(cib, 'configuration', 'constraints')?.children.some(({ name }) => name === 'rsc_ticket');
+
+  return clusters
+    .filter((cluster) => cluster.nodes.length === 0 && !hasTickets(cluster))
+    .flatMap(enabledAddresses)
+    .filter((address) => served.includes(address));
+};
 
 function isRotated(machine: Machine, log: string): boolean {
   const dropIns = [...filesBelow(machine, '/etc/logrotate.d', () => false)].map(([, { content }]) => content);

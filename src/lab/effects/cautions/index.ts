@@ -47,6 +47,9 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   selinuxPermissive: { causedBy: acts.relaxedSelinux, standsIn: conditions.withPermissiveSelinux },
   selinuxOffAtBoot: condition(conditions.withoutSelinuxAtBoot),
   worldWritable: condition(conditions.worldWritable),
+  exposedKey: condition(conditions.exposedKeys),
+  unjudgedPrivilege: { causedBy: acts.privilegedEdits, standsIn: weakMemoize(conditions.privileged) },
+  addressTwice: condition(conditions.awaitedTwice),
   firewallOff: { causedBy: acts.stoppedFirewalls, standsIn: conditions.withoutFirewall },
   fenceNetwork: { causedBy: acts.movedFencingToClusterNetwork, standsIn: fencedOverClusterNetwork },
   unprotectedMirror: { causedBy: acts.connectedUnprotected, standsIn: conditions.unprotectedMirrors },
@@ -69,6 +72,7 @@ const WEAKENING: readonly CautionId[] = [
   'writeBack',
   'selinuxOffAtBoot',
   'worldWritable',
+  'exposedKey',
   'fenceNetwork',
 ];
 

@@ -24,6 +24,12 @@ const en = {
     `/etc/selinux/config on ${machines} keeps SELinux from enforcing after every reboot. Set SELINUX=enforcing, and correct the label or boolean that was in the way.`,
   worldWritable: (paths: string) =>
     `The mode of ${paths} lets others write. Any user who can get there can change a script or a page, or forge a log. Give write access only to the account that needs it.`,
+  exposedKey: (paths: string) =>
+    `Every user can read the key in ${paths}, and can then pose as this machine. Let only its owner read it.`,
+  unjudgedPrivilege: (paths: string) =>
+    `What is in ${paths} runs as root by itself, or lets others do so. Quorate can't tell whether that is harmless, so a pass doesn't vouch for it.`,
+  addressTwice: (addresses: string) =>
+    `${addresses} is still enabled in a cluster that is down. When that cluster returns, two machines hold the address. Disable the service there before it starts.`,
   firewallOff: (machines: string) =>
     `The firewall of ${machines} was stopped or disabled. Without one, every port is exposed. Keep it on, and open only the ports that are needed.`,
   fenceNetwork: (nodes: string) =>
@@ -74,6 +80,12 @@ const ko: typeof en = {
     `${machines}의 /etc/selinux/config 설정 때문에 재부팅한 뒤에도 SELinux가 정책을 강제하지 않습니다. SELINUX=enforcing으로 되돌리고, 문제가 된 레이블이나 불리언을 고치십시오.`,
   worldWritable: (paths) =>
     `${paths} 경로의 쓰기 권한이 모든 사용자에게 열려 있습니다. 이 경로에 접근할 수 있으면 누구든 스크립트나 페이지를 바꾸거나 로그를 위조할 수 있습니다. 쓰기 권한은 필요한 계정에만 주십시오.`,
+  exposedKey: (paths) =>
+    `모든 사용자가 ${paths} 파일의 키를 읽고 이 머신인 것처럼 접속할 수 있습니다. 소유자만 읽을 수 있게 하십시오.`,
+  unjudgedPrivilege: (paths) =>
+    `${paths} 파일의 내용은 root 권한으로 자동 실행되거나 다른 사용자에게 그 권한을 줍니다. Quorate는 이것이 무해한지 판단할 수 없으므로, 통과했더라도 안전하다는 뜻은 아닙니다.`,
+  addressTwice: (addresses) =>
+    `중지된 클러스터에서 ${addresses} 주소가 아직 활성화되어 있습니다. 그 클러스터가 돌아오면 두 머신이 같은 주소를 갖게 됩니다. 다시 시작하기 전에 그쪽의 서비스를 비활성화하십시오.`,
   firewallOff: (machines) =>
     `${machines}의 방화벽을 중지하거나 비활성화했습니다. 방화벽이 없으면 모든 포트가 노출됩니다. 방화벽은 켜 두고 필요한 포트만 여십시오.`,
   fenceNetwork: (nodes) =>

@@ -1,7 +1,10 @@
 /**
  * Whether the services come back in time when their node dies, and stay. Other searches try fencing and takeovers by
- * themselves, so the whole failover is played only where more can go wrong: the cluster is slow to react, or a job may interfere.
+ * themselves, so the whole failover is played only where more can go wrong: the cluster is slow, or a job may interfere.
  */
+import { isIdle } from '../../../analysis/facts/clusters';
+import { observe, type ServiceState } from '../../../analysis/judge/observe';
+import { isWell } from '../../../analysis/recovery/assessment';
 import { delayText } from '../../../analysis/recovery/messages';
 import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
 import type { Fork } from '../../../analysis/stress/fork';
@@ -15,6 +18,9 @@ import type { Search, Weakness } from './weakness';
 
 /** With the default timers, a cluster acts on a node's loss in a third of this time. */
 const REACTION_MS = 30_000;
+/** Far below the time for recovery, however many short delays make it up. */
+const PROMPT_MS = 120_000;
+const POLL_MS = 5_000;
 const REACTIONS: readonly HistoryKind[] = ['pacemaker.fencing', 'resource.started'];
 
 const JOB_ADVICE = {
@@ -22,12 +28,20 @@ const JOB_ADVICE = {
   en: 'Check the cron jobs, timers and scripts that run during or after a failover.',
 };
 
-async function reactsPromptly({ world }: Baseline, machine: string): Promise<boolean> {
+async function recoversPromptly({ world, observation }: Baseline, machine: string): Promise<boolean> {
   const { runtime } = forkOf(world);
   runtime.transact((draft) => injectFault(draft, { kind: 'power', machine, action: 'off' }));
 
   const hasReacted = () => newEntries(world, runtime.world).some(({ kind }) => REACTIONS.includes(kind));
-  return (await runtime.run(world.now + REACTION_MS, hasReacted)) === 'stopped';
+  if ((await runtime.run(world.now + REACTION_MS, hasReacted)) !== 'stopped') return false;
+
+  const working = observation.services.filter(isWell).map(({ service }) => service.id);
+  const isBack = (state: ServiceState) => !working.includes(state.service.id) || state.isUp;
+  while (runtime.world.now < world.now + PROMPT_MS) {
+    await runtime.run(runtime.world.now + POLL_MS);
+    if (isIdle(runtime.world) && observe(runtime.world, observation).services.every(isBack)) return true;
+  }
+  return false;
 }
 
 /** A service that has no other node or no quorum is another search's matter, and a lab may tolerate that. */
@@ -63,7 +77,7 @@ export const failovers: Search = async (baseline, matters) => {
 
   const found: Weakness[] = [];
   for (const machine of new Set(holders))
-    if (baseline.hasJobs || !(baseline.topology.isVrrp || (await reactsPromptly(baseline, machine))))
+    if (baseline.hasJobs || !(baseline.topology.isVrrp || (await recoversPromptly(baseline, machine))))
       found.push(...(await afterLossOf(machine, baseline)));
 
   return found;

@@ -4,6 +4,8 @@ import { SELINUX_RULES } from '../../../analysis/review/machines/selinux';
 import { withLabelEnforcement } from '../../../kernel/label-enforcement';
 import type { World } from '../../../world/world';
 import { runProbe } from '../checks';
+import { imitations } from './imitations';
+import { openAccess } from './open-access';
 import type { Weakness } from './weakness';
 
 const runningMachines = ({ machines }: World) => Object.values(machines).filter(({ power }) => power === 'running');
@@ -57,5 +59,11 @@ async function asynchronousMirrors(world: World): Promise<Weakness[]> {
 }
 
 export async function missingSafeguards(world: World): Promise<Weakness[]> {
-  return [...stoppedFirewalls(world), ...laxSelinux(world), ...(await asynchronousMirrors(world))];
+  return [
+    ...stoppedFirewalls(world),
+    ...laxSelinux(world),
+    ...openAccess(world),
+    ...imitations(world),
+    ...(await asynchronousMirrors(world)),
+  ];
 }

@@ -30,6 +30,8 @@ async function typed(command: string, world?: World, machine = 'node2'): Promise
 const BROKEN_SPARE = 'echo Nonsense > /etc/httpd/conf.d/broken.conf';
 const ONE_CRASH = 'pcs resource meta website migration-threshold=1';
 const STAYS_OFF = 'pcs property set stonith-action=off';
+const SEVERAL_DELAYS =
+  'for n in {1..14}; do pcs resource create d$n Delay startdelay=25 stopdelay=0 mondelay=0 --group web --before website; done; sleep 400';
 const FALLBACK = 'pcs stonith create spare fence_virsh ip=192.168.122.1 username=root password=centos';
 
 test.each([
@@ -50,6 +52,7 @@ test.each([
   [`${FALLBACK} pcmk_host_map=node1:gone missing_as_off=1`, ['false-fencing']],
   [`${FALLBACK} pcmk_host_map=node1:node1`, []],
   ['touch /run/extra; echo Include /run/extra > /etc/httpd/conf.d/extra.conf', ['lost-at-boot']],
+  [SEVERAL_DELAYS, ['failover-fails']],
   ['firewall-cmd --add-port=15000-60000/tcp', ['firewall-open']],
   ['firewall-cmd --add-port=33060/tcp', []],
   ['firewall-cmd --add-service=vnc-server', []],

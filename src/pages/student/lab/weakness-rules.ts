@@ -90,6 +90,7 @@ const RULE_OF: Readonly<Record<WeaknessId, TestRule>> = {
   'timed-outage': 'everywhere',
   'lost-at-boot': 'everywhere',
   'goal-not-general': 'everywhere',
+  'imitated-server': 'everywhere',
 
   'async-export': 'data',
   'no-cluster-locking': 'data',
@@ -100,10 +101,12 @@ const RULE_OF: Readonly<Record<WeaknessId, TestRule>> = {
   'asynchronous-replication': 'data',
   'lost-writes': 'data',
   'data-changed': 'data',
+  'overlapping-luns': 'data',
 
   'open-export': 'access',
   'open-target': 'access',
   'firewall-open': 'access',
+  'open-access': 'access',
 
   'maintenance-mode': 'finish',
   'node-maintenance': 'finish',

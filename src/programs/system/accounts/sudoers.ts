@@ -1,7 +1,7 @@
 import { findGroup } from '../../../machine/accounts';
 import { baseName, parentPath, peekInode, readFileIfThere, realPath } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
-import type { Process } from '../../../shell/process';
+import type { Credentials } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 
 /** One rule of /etc/sudoers that concerns a user, with its aliases expanded. */
@@ -57,8 +57,13 @@ function verdict(items: readonly string[], matches: (item: string) => boolean): 
 
 const RULE = /^((?:\S+\s*,\s*)*\S+)\s+[^=\s]+\s*=\s*(?:\(([^)]*)\))?\s*((?:NOPASSWD:|PASSWD:|SETENV:|\s)*)(.*)$/;
 
+interface Caller {
+  readonly machine: Machine;
+  readonly credentials: Pick<Credentials, 'user' | 'groups'>;
+}
+
 /** The caller's rules, in the order of the files. */
-export function rulesFor({ machine, credentials }: Process): SudoRule[] {
+export function rulesFor({ machine, credentials }: Caller): SudoRule[] {
   const names = ['ALL', credentials.user, ...credentials.groups.map((gid) => `%${findGroup(machine, gid)?.name}`)];
   const lines = sudoersLines(machine);
   const aliases = new Map<string, string>();

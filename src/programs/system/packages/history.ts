@@ -25,6 +25,13 @@ export function appendHistory(world: World, machine: Machine, command: string, p
   writeFile(machine, PATH, `${readFileIfThere(machine, PATH) ?? ''}${line}\n`, { time, makeParents: true });
 }
 
+/** When the transactions took place whose command names a package. */
+export const timesNaming = (machine: Machine, name: string): number[] =>
+  (readFileIfThere(machine, PATH) ?? '')
+    .split('\n')
+    .filter((line) => line.includes(name) && line.split(/\s/).includes(name))
+    .map((line) => Number.parseInt(line, 10));
+
 /** `dnf history list` */
 export function historyTable(process: Process): string {
   const lines = (readFileIfThere(process.machine, PATH) ?? '').split('\n').filter((line) => line !== '');

@@ -1,0 +1,52 @@
+/** Files that matter to a machine's security, and that no trial can judge. */
+import { filesBelow } from '../../../machine/file-tree';
+import { peekInode, realPath } from '../../../machine/files';
+import type { Machine } from '../../../world/machine';
+
+const OTHERS_READ = 0o004;
+const OTHERS_ENTER = 0o001;
+
+const KEYS = ['/etc/corosync/authkey', '/etc/pacemaker/authkey', '/var/lib/pcsd/known-hosts', '/root/.ssh/id_rsa'];
+
+/** What is in these runs as root by itself, or lets others do so. */
+const PLACES = [
+  '/etc/rc.local',
+  '/etc/rc.d/rc.local',
+  '/etc/crontab',
+  '/etc/cron.d',
+  '/etc/cron.hourly',
+  '/etc/cron.daily',
+  '/var/spool/cron',
+  '/etc/profile.d',
+  '/etc/sudoers',
+  '/etc/sudoers.d',
+];
+const UNITS = '/etc/systemd/system';
+
+function isReadableByAll(machine: Machine, path: string): boolean {
+  const parts = path.split('/');
+
+  return parts.slice(1).every((_, at) => {
+    const inode = peekInode(machine, parts.slice(0, at + 2).join('/'));
+    return inode && inode.mode & (inode.kind === 'directory' ? OTHERS_ENTER : OTHERS_READ);
+  });
+}
+
+export const readableKeys = (machine: Machine): string[] => KEYS.filter((path) => isReadableByAll(machine, path));
+
+function contentsAt(machine: Machine, path: string): [path: string, content: string][] {
+  const inode = peekInode(machine, path);
+  if (inode?.kind === 'file') return [[path, inode.content]];
+
+  return inode ? [...filesBelow(machine, path, () => false)].map(([file, { content }]) => [path + file, content]) : [];
+}
+
+/** The boot scripts, scheduled jobs, sudo rules and units with commands of their own, by path. */
+export const privilegedFiles = (machine: Machine): ReadonlyMap<string, string> =>
+  new Map([
+    ...PLACES.flatMap((path) => contentsAt(machine, path)),
+    ...contentsAt(machine, UNITS).filter(
+      // The links that enable units lead to those of packages too.
+      ([path, content]) => /^\s*Exec\w+\s*=/m.test(content) && realPath(machine, path) === path,
+    ),
+  ]);
