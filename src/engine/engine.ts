@@ -1,7 +1,7 @@
+import { isLocked, LockedError, requireUnlocked } from '../kernel/locks';
 import { entryOf } from '../kernel/records';
 import { recordReached } from '../lab/grading/reached';
 import type { EditorText } from '../simulation/editor-texts';
-import { isLocked, LockedError, requireUnlocked } from '../simulation/locks';
 import type { Language } from '../text/translated';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';

@@ -1,5 +1,5 @@
 import { isTaskCode } from '../drills/address';
-import { requireUnlocked } from '../simulation/locks';
+import { requireUnlocked } from '../kernel/locks';
 import * as clusters from './clusters/requests';
 import type { Engine, EngineOptions } from './engine';
 import { pendingWorkIn } from './exam/pending-work';

@@ -7,10 +7,10 @@ import { concealed } from '../../src/engine/feeds/concealment';
 import { sceneViewOf } from '../../src/engine/feeds/scene-view';
 import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
+import { LOCKS } from '../../src/kernel/locks';
 import { everydayIf } from '../../src/kernel/test-runs';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { headlineOf } from '../../src/pages/student/topology/statements/details';
-import { LOCKS } from '../../src/simulation/locks';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
 

@@ -1,4 +1,4 @@
-import { isLocked } from '../../simulation/locks';
+import { isLocked } from '../../kernel/locks';
 import type { World } from '../../world/world';
 import { clustersOf, machineOfNode } from '../facts/clusters';
 import { primitivesIn } from '../facts/primitives';

@@ -1,5 +1,7 @@
 /** Grades a scenario's start, its repair, the blind recipes and each variant of the repair, with the lab that students get. */
+
 import { votersOf } from '../../analysis/stress/faults';
+import { entryOf } from '../../kernel/records';
 import { LabError } from '../../lab/format/problem';
 import { changedEffect } from '../../lab/prover/mutants/effects';
 import type { ScriptStep } from '../../simulation/scripts/script';
@@ -58,7 +60,7 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
   }
   if (recipes.length > 0) {
     const holds = ways.every(({ outcome }) => outcome !== 'passes');
-    const hasPcs = votersOf(subject.repaired).some((node) => repair.end.machines[node]?.packages.pcs);
+    const hasPcs = votersOf(subject.repaired).some((node) => entryOf(repair.end.machines, node)?.packages.pcs);
     proof = { ...proof, holds, lazy: { tried: recipes.length, ways }, ...(!hasPcs && { lacksPcs: true }) };
   }
 

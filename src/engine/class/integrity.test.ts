@@ -1,12 +1,12 @@
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { diagnose } from '../../analysis/diagnosis/index';
+import { LOCKS } from '../../kernel/locks';
 import type { LabFiles } from '../../lab/format/files';
 import { packLink, unpackLink } from '../../lab/format/pack';
 import { problemsOf } from '../../lab/format/read-lab';
 import { labRevision } from '../../lab/format/revision';
 import { studentEdition } from '../../lab/format/student-edition';
 import { checkLab, reviewLab } from '../../lab/prover/check';
-import { LOCKS } from '../../simulation/locks';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { publicViewOf } from '../feeds/public-view';

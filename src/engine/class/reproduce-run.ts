@@ -1,4 +1,4 @@
-import { LockedError } from '../../simulation/locks';
+import { LockedError } from '../../kernel/locks';
 import type { World } from '../../world/world';
 import { downloads } from '../downloads/status';
 import { ReplayError, type ReplayObserver } from '../replay/player';

@@ -1,8 +1,8 @@
 /** What an attempt's policy and its lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
 
 import type { Health, Issue } from '../../analysis/health/state';
+import { isLocked } from '../../kernel/locks';
 import { weakMemoize } from '../../kernel/memoize';
-import { isLocked } from '../../simulation/locks';
 import type { Account } from '../../views/account/account-view';
 import type { MachineView, ServiceView } from '../../views/cluster-view';
 import type { DiskView } from '../../views/disk-view';

@@ -1,5 +1,5 @@
 import { type KindPattern, matchesKind } from '../../kernel/history-kinds';
-import { isLocked } from '../../simulation/locks';
+import { isLocked } from '../../kernel/locks';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import type { BranchHistories, BranchHistory } from '../protocol';

@@ -1,8 +1,8 @@
 import { injectFault } from '../../faults/inject';
+import { isTerminalLocked } from '../../kernel/locks';
 import { entryOf } from '../../kernel/records';
 import type { LabHost } from '../../lab/lab-command';
 import type { Outcome, Visit } from '../../programs/network/browser/page';
-import { isTerminalLocked } from '../../simulation/locks';
 import type { Language } from '../../text/translated';
 import type { World } from '../../world/world';
 import { RunLoop } from '../clock/run-loop';

@@ -1,10 +1,10 @@
+import { isTerminalLocked, LockedError, requireUnlocked } from '../../kernel/locks';
 import { entryOf } from '../../kernel/records';
 import { isBefore } from '../../kernel/release';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
 import { recordAnswer } from '../../simulation/answers';
 import { finishWork } from '../../simulation/deadline';
-import { isTerminalLocked, LockedError, requireUnlocked } from '../../simulation/locks';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';

@@ -1,5 +1,6 @@
 /** Moves files into and out of a machine, in the directory and with the rights of a terminal's shell. */
 
+import { isTerminalLocked } from '../../kernel/locks';
 import type { Runtime } from '../../kernel/runtime';
 import { bytesOf, textOf } from '../../machine/bytes';
 import {
@@ -13,7 +14,6 @@ import {
   volumeAt,
   writeFile,
 } from '../../machine/files';
-import { isTerminalLocked } from '../../simulation/locks';
 import { charactersLeft, keepWithinDisk } from '../../storage/space';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';

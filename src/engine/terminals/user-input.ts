@@ -1,6 +1,7 @@
 /** What the user does at the page's terminals. Call these between two turns. */
+
+import { isTerminalLocked, LockedError } from '../../kernel/locks';
 import { entryOf } from '../../kernel/records';
-import { isTerminalLocked, LockedError } from '../../simulation/locks';
 import type { EngineContext } from '../context';
 import { keepReplayCurrent } from '../explain/keep-up';
 import { checkpointOnChange } from '../timeline/command-steps';

@@ -1,6 +1,6 @@
+import { isLocked } from '../../kernel/locks';
 import { weakMemoize } from '../../kernel/memoize';
 import type { Runtime } from '../../kernel/runtime';
-import { isLocked } from '../../simulation/locks';
 import { accountsOf } from '../../views/account/accounts';
 import type { MachineBar } from '../../views/account/lanes/lane-view';
 import { withSbd } from '../../views/account/lanes/sbd';

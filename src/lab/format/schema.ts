@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { LOCKS } from '../../simulation/locks';
+import { LOCKS } from '../../kernel/locks';
 import { TOOL_SETS } from '../../world/tool-set';
 import { action } from './action-schema';
 import type { behaviour, check, probe } from './check-schema';

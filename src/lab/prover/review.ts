@@ -1,6 +1,6 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
+import { isTerminalLocked } from '../../kernel/locks';
 import { entryOf } from '../../kernel/records';
-import { isTerminalLocked } from '../../simulation/locks';
 import { isDirective } from '../../simulation/scripts/script';
 import { type Mistake, MistakeError } from '../../text/mistake';
 import { nearest } from '../../text/nearest';

@@ -1,5 +1,5 @@
 /** What a login may do on a hypervisor whose terminal a lab locks. Fence agents need the login, and a machine that is off needs `virsh start`. */
-import { isTerminalLocked } from '../../../simulation/locks';
+import { isTerminalLocked } from '../../../kernel/locks';
 import type { World } from '../../../world/world';
 import { APPEND_KEY } from './remote';
 

@@ -1,3 +1,4 @@
+import { isTerminalLocked } from '../../../kernel/locks';
 import { entryOf } from '../../../kernel/records';
 import { credentialsFor } from '../../../machine/accounts';
 import {
@@ -15,7 +16,6 @@ import {
 } from '../../../machine/files';
 import { globFiles } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
-import { isTerminalLocked } from '../../../simulation/locks';
 import type { Directory, Inode, RegularFile } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import { bsd } from '../../kit/dialects';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { startWorld } from '../../../lab/worlds/worlds';
-import { Sandbox } from '../../../simulation/scripts/sandbox';
-import type { World } from '../../../world/world';
-import { HOST_IS_LOCKED } from './locked-host';
+import { startWorld } from '../../../src/lab/worlds/worlds';
+import { HOST_IS_LOCKED } from '../../../src/programs/network/ssh/locked-host';
+import { Sandbox } from '../../../src/simulation/scripts/sandbox';
+import type { World } from '../../../src/world/world';
 
 const SSH = 'sshpass -p centos ssh -o StrictHostKeyChecking=no 192.168.122.1';
 const AGENT = 'fence_virsh -a 192.168.122.1 -l root -p centos';

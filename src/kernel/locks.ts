@@ -1,6 +1,6 @@
-import { entryOf } from '../kernel/records';
 import type { Lock } from '../world/lab';
 import type { World } from '../world/world';
+import { entryOf } from './records';
 
 export const LOCKS = ['faults', 'host', 'hints', 'diagnosis', 'why', 'causes', 'stress'] as const satisfies Lock[];
 
