@@ -47,7 +47,9 @@ goals:
       ko: 두 노드가 동시에 마스터가 되게 합니다.
       en: Make both nodes master at once.
     checks:
-      - holds: reached('elect') && size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 2
+      - holds: reached('elect')
+        otherwise: {ko: 먼저 두 노드가 마스터를 하나만 뽑아야 합니다., en: The nodes must first elect a single master.}
+      - holds: size(['node1', 'node2'].filter(n, machines[n].running && '192.168.90.200' in machines[n].addresses.eth1)) == 2
         otherwise: {ko: 두 노드가 아직 갈라지지 않았습니다., en: The nodes haven't been split yet.}
       - each: [node1, node2]
         holds: "'192.168.90.200' in machines.$node.vrrpAddresses"
@@ -170,7 +172,7 @@ hints:
     command: {machine: $node, type: sed -i s/vrrp_strict// /etc/keepalived/keepalived.conf; systemctl restart keepalived; sleep 10}
   - goal: elect
     each: [node1, node2]
-    when: &closed "!files('$node', '/etc/firewalld/zones').matches('vrrp|112')"
+    when: &closed "!files('$node', '/etc/firewalld/zones').matches('(name|value)=.(vrrp|112)')"
     nudge: &rules {ko: $node에서 firewall-cmd --list-all을 확인합니다., en: Read firewall-cmd --list-all on $node.}
     diagnosis: &protocol {ko: VRRP는 포트가 없는 별도의 IP 프로토콜입니다., en: 'VRRP is an IP protocol of its own, without ports.'}
     command: &open {machine: $node, type: firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload; sleep 5}
@@ -205,8 +207,8 @@ hints:
   - goal: serve
     nudge: {ko: 두 노드에서 iptables -S와 firewall-cmd --list-all을 확인합니다., en: Read iptables -S and firewall-cmd --list-all on both nodes.}
     diagnosis:
-      ko: 두 노드가 서로의 광고를 받아야 하며, 이 명령은 iptables 규칙을 모두 지웁니다.
-      en: Each node must hear the other's advertisements; this clears all iptables rules.
+      ko: 두 노드가 서로의 광고를 받아야 하므로, iptables 규칙을 모두 지웁니다.
+      en: Each node must hear the other's advertisements, so clear all iptables rules.
     command: {machine: node1, type: iptables -F; firewall-cmd --reload; ssh node2 'iptables -F; firewall-cmd --reload'; sleep 5}
   - goal: choose
     nudge: {ko: 클라이언트가 보낸 것을 저장하는 서비스는 무엇입니까?, en: Which of them stores what clients send?}

@@ -69,8 +69,12 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     return { ...own, ladder: own, command: null, instruction: joined(FROM_START, ...own.do.map(actionText)) };
   const position = (id: string) => lab.goals.findIndex((each) => each.id === id);
   const isExtra = (id: string) => isOptional(lab, lab.goals[position(id)]);
+  // Nothing waits for the answer to a later question, and its hint would give that away.
+  const isLaterQuestion = (id: string) => position(id) > position(goal) && lab.goals[position(id)]?.question;
   const others = (await unmetVisibleGoals(lab, world))
-    .flatMap((open) => (open.goal === goal ? [] : (ladderFor(lab, world, open.goal) ?? [])))
+    .flatMap((open) =>
+      open.goal === goal || isLaterQuestion(open.goal) ? [] : (ladderFor(lab, world, open.goal) ?? []),
+    )
     .sort((one, other) => Number(isExtra(one.goal)) - Number(isExtra(other.goal)));
   const authored = async (ladder?: HintLadder): Promise<Advice | undefined> => {
     const command = ladder && (await commandOf(ladder, world));

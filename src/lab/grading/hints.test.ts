@@ -8,6 +8,7 @@ import { startWorld } from '../worlds/worlds';
 import { adviceFor } from './advice';
 import { runExam } from './exam';
 import { hintFor, LAST_HINT_STEP } from './hints';
+import { tinyLab, withProgress } from './testing';
 import { runTrial } from './trial';
 
 const text = '{ko: 가, en: a}';
@@ -131,3 +132,21 @@ test('a hint says to wait while its machine is about to go down', async () => {
     text: 'sleep 120',
   });
 }, 60_000);
+
+test("a later question's hint is no prerequisite", async () => {
+  const ladder = (goal: string, type: string) => ({
+    goal,
+    nudge: goal,
+    diagnosis: goal,
+    command: { machine: 'node1', type },
+  });
+  const goals = [
+    { id: 'file', text: 'File.', checks: [{ holds: "file('node1', '/a') == 'a'", otherwise: 'Missing.' }] },
+    { id: 'count', text: 'How many?', checks: [{ answer: '7', otherwise: 'Count again.' }] },
+  ];
+  const withQuestion = tinyLab(goals, { hints: [ladder('file', 'touch /b'), ladder('count', 'lab answer count 7')] });
+
+  const advice = await adviceFor(withQuestion, withProgress(await after('true')), 'file');
+
+  expect(advice?.ladder?.goal).toBe('file');
+});
