@@ -1,3 +1,4 @@
+import { isOnLoopback } from '../../../corosync/identity';
 import type { Node, Primitive } from '../../../pacemaker/scheduler/model/resource';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -20,9 +21,13 @@ export interface Site {
 
 export function siteOf(world: World, cluster: Cluster): Site {
   const configuration = readConfiguration(cluster.cib, world.epoch + world.now);
+  // Debian's packaged cluster calls its only node node1, on any machine.
+  const { corosync } = cluster.machine;
+  const machineOf = (name: string) =>
+    corosync && isOnLoopback(corosync.settings) ? cluster.machine : machineOfNode(world, name);
   const machinesOf = (nodes: readonly Node[]) =>
     nodes.flatMap(({ name, kind }) => {
-      const machine = kind === 'cluster' ? machineOfNode(world, name) : undefined;
+      const machine = kind === 'cluster' ? machineOf(name) : undefined;
       return machine?.power === 'running' ? machine : [];
     });
   return {
