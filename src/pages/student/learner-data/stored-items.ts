@@ -233,6 +233,7 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
   'quorate-class': INSTRUCTORS,
   'quorate-studio': INSTRUCTORS,
   'quorate.class-secret': INSTRUCTORS,
+  'quorate.assigned-lab': INSTRUCTORS,
   'quorate.instructor': INSTRUCTORS,
   'quorate.studio.predictions': INSTRUCTORS,
   'quorate.unsaved-draft': INSTRUCTORS,
