@@ -149,7 +149,7 @@ hints:
   - goal: [one-by-one, at-once, any-node]
     nudge: {ko: 노드가 빠질 때마다 Expected votes는 어떻게 바뀝니까?, en: How do the expected votes change as nodes fail?}
     diagnosis:
-      ko: 예상 표 수는 쿼럼이 남아 있을 때만 잠시 뒤에 줄어들며, 노드마다 한 표여야 합니다.
+      ko: 기대 표 수는 쿼럼이 남아 있을 때만 잠시 뒤에 줄어들며, 노드마다 한 표여야 합니다.
       en: The expected votes fall after a short wait and only while quorum lasts, with one vote for each node.
     command: {machine: node1, type: pcs quorum status}
 
