@@ -44,7 +44,7 @@ test('orders that the promoted copy lacks outrank the news of the takeover', asy
   const { run, titleAfter } = await shop('drbd');
   const count = (machine: string) => run.view().orders?.copies.find((copy) => copy.machine === machine)?.written.length;
 
-  expect(await titleAfter('drbdadm disconnect r0')).not.toContain('missing');
+  expect(await titleAfter('drbdadm disconnect --force r0')).not.toContain('missing');
   const missing = (count('node1') ?? 0) - (count('node2') ?? 0);
   await run.cause({ kind: 'power', machine: 'node1', action: 'off' });
   await run.wait(25);

@@ -97,7 +97,6 @@ describe('a setting without an effect that could decide a failover', () => {
       exportfs -o crossmnt '*:/srv' '*:/opt'`);
     expect(decisive()).toEqual([
       'lvs_support in the parameters of v',
-      'RequiresMountsFor in crond.service',
       'dev_loss_tmo in multipath.conf',
       'tags/hosttags in lvm.conf',
       'crossmnt in the export /srv',
