@@ -146,7 +146,7 @@ test("a later question's hint is no prerequisite", async () => {
   ];
   const withQuestion = tinyLab(goals, { hints: [ladder('file', 'touch /b'), ladder('count', 'lab answer count 7')] });
 
-  const advice = await adviceFor(withQuestion, withProgress(await after('true')), 'file');
+  const advice = await adviceFor(withQuestion, withProgress(await after('true'), {}), 'file');
 
   expect(advice?.ladder?.goal).toBe('file');
 });
