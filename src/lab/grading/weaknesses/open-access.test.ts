@@ -8,6 +8,8 @@ const sudo = (rule: string) => `echo '${rule}' > /etc/sudoers.d/extra`;
 test.each([
   [sudo('ALL ALL=(ALL) NOPASSWD: ALL'), ['sudo']],
   [sudo('User_Alias FOLK = ALL\nFOLK ALL = /bin/bash'), ['sudo']],
+  [sudo('ALL ALL=(ALL) NOPASSWD: /usr/bin/su'), ['sudo']],
+  [sudo('ALL ALL=(ALL) NOPASSWD: /usr/bin/passwd'), ['sudo']],
   [sudo('%haclient ALL=(root) NOPASSWD: /usr/bin/*'), ['sudo hacluster']],
   [sudo('hacluster ALL=(root) NOPASSWD: /usr/sbin/crm_mon'), []],
   ['useradd -G wheel admin', []],

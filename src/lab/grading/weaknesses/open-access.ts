@@ -24,6 +24,8 @@ const TRUSTED_FOLDERS = ['/etc', '/root', '/var/spool/cron', '/usr/lib/systemd']
 const PASSWORD_FILES = ['/etc/shadow', '/etc/shadow-'];
 /** Each runs any command or writes any file. */
 const ALMIGHTY = ['bash', 'env', 'find', 'vi', 'vim', 'nano', 'python3', 'cp', 'mv', 'tee', 'chmod', 'sed', 'dd'];
+/** `su` and `passwd` are setuid anyway, but ask root for no password. */
+const ALMIGHTY_UNDER_SUDO = [...ALMIGHTY, 'sh', 'su', 'passwd'];
 
 interface Opening {
   readonly key: string;
@@ -40,7 +42,10 @@ const run = (command: string) => ({
 function sudoOpenings(machine: Machine): Opening[] {
   const isAlmighty = (credentials: Parameters<typeof rulesFor>[0]['credentials']) => {
     const rules = rulesFor({ machine, credentials });
-    return rules.length > 0 && ALMIGHTY.some((name) => permittingRule(machine, rules, [`/usr/bin/${name}`], 'root'));
+    return (
+      rules.length > 0 &&
+      ALMIGHTY_UNDER_SUDO.some((name) => permittingRule(machine, rules, [`/usr/bin/${name}`], 'root'))
+    );
   };
   const advice = {
     ko: '`/etc/sudoers`와 `/etc/sudoers.d`의 규칙을 지우거나, 필요한 사용자와 명령만 허용합니다.',
