@@ -15,6 +15,8 @@ export interface Rehearsal {
   /** The files came from the crm shell, so the nodes have it and advice is written for it. */
   usesCrm?: boolean;
   corosyncConf: string;
+  /** The real ids of the nodes that have another in the copy, by that one. */
+  realNodeIds?: Record<string, string>;
   /** Whether the cluster had quorum, or has no recorded state. */
   isQuorate: boolean;
   /** sbd's watchdog timeout, if the cluster relies on watchdogs for fencing. */

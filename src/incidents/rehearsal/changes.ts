@@ -2,6 +2,7 @@
 import { createTwoFilesPatch } from 'diff';
 import { clustersOf } from '../../analysis/facts/clusters';
 import { COROSYNC_CONF } from '../../corosync/config';
+import { entryOf } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
 import { createPatch } from '../../pacemaker/cib/patch';
 import type { Rehearsal } from '../../world/rehearsal';
@@ -30,7 +31,10 @@ export function changesOf(world: World): Changes | null {
   const [cluster] = clustersOf(world);
   if (!world.rehearsal || !cluster) return null;
   const recorded = recordedCib(world.rehearsal);
-  const [before, after] = [recorded, cluster.cib].map((cib) => configurationOf(cib, recorded)) as [Element, Element];
+  const { realNodeIds = {} } = world.rehearsal;
+  const [before, after] = [recorded, cluster.cib].map((cib) =>
+    withNodeIds(configurationOf(cib, recorded), realNodeIds),
+  ) as [Element, Element];
   const patch = createPatch(before, after, { withoutVersions: true });
   const masked = [...(patch ? walk(patch) : [])].flatMap(({ name, attributes }) =>
     Object.values(attributes).some((value) => value.includes(MASK)) ? (attributes.id ?? name) : [],
@@ -73,6 +77,14 @@ function configurationOf(cib: Element, recorded: Element): Element {
     section.name === 'crm_config' ? properties(section) : section,
   );
   return element('cib', {}, [{ ...configuration, children }]);
+}
+
+/** A patch finds a node by its id, which the copy may have had to replace. */
+function withNodeIds(tree: Element, ids: Readonly<Record<string, string>>): Element {
+  if (tree.name !== 'node') return { ...tree, children: tree.children.map((child) => withNodeIds(child, ids)) };
+
+  const id = entryOf(ids, tree.attributes.id ?? '');
+  return id === undefined ? tree : { ...tree, attributes: { ...tree.attributes, id } };
 }
 
 function differenceOf(name: string, before: string, after: string): string {

@@ -67,6 +67,9 @@ export function planRehearsal(files: ClusterFiles): Rehearsal {
   const layout = planMachines(cluster, config, name, secrets);
   const cib = withNewDigests(real, cluster);
   renumber(cib, members, layout.ids);
+  const changedIds = members
+    .map(({ id, name }) => [String(layout.ids.get(name)), id])
+    .filter(([copied, real]) => copied !== real);
   if (!isRunning) {
     // The cluster is started as a whole. Tickets outlast that.
     const status = childNamed(cib, 'status');
@@ -83,6 +86,7 @@ export function planRehearsal(files: ClusterFiles): Rehearsal {
     ...toolsField(tools),
     ...(files.usesCrm && { usesCrm: true }),
     corosyncConf,
+    ...(changedIds.length > 0 && { realNodeIds: Object.fromEntries(changedIds) }),
     isQuorate: cluster.hasQuorum || !isRunning,
     ...(watchdogSeconds !== undefined && { watchdogSeconds }),
     networks,

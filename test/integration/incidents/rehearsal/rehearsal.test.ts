@@ -17,6 +17,7 @@ import { validateWorld } from '../../../../src/simulation/validation/validate-wo
 import type { World } from '../../../../src/world/world';
 import { formatXml } from '../../../../src/xml/format';
 import { parseXml } from '../../../../src/xml/parse';
+import { descendant } from '../../../../src/xml/walk';
 
 const file = (name: string) => readFileSync(new URL(name, import.meta.url), 'utf8');
 const [CIB, CONF] = [file('shop.xml'), file('corosync.conf')];
@@ -78,6 +79,19 @@ test('node ids that are too large for knet become small ones in the same order',
 
   expect((await type('crm_node -l')).trim().split('\n').sort()).toEqual([`1 ${B} member`, `2 ${A} member`]);
   expect(await type('pcs status')).toContain(`Current DC: ${A}`);
+});
+
+test.each([
+  ['large', withLargeIds, '3232235529'],
+  ['no numbers', CIB.replace(/(<node(?:_state)? id|dc-uuid)="([12])"/g, '$1="uuid-$2"'), 'uuid-1'],
+])('the patch of a node’s attribute applies to a real CIB whose ids are %s', async (_, real, id) => {
+  const { type, runtime } = operate(await copyOf(real));
+  await type(`pcs node attribute ${A} rack=7`);
+
+  const patched = applyPatch(parseXml(real), parseXml(changesOf(runtime.world)?.patch ?? ''));
+  const node = descendant(patched, 'configuration', 'nodes')?.children.find(({ attributes }) => attributes.id === id);
+  expect(node?.attributes.uname).toBe(A);
+  expect(node && formatXml(node)).toContain('name="rack" value="7"');
 });
 
 test('the copy begins in the recorded state, with the recorded timers, and stays there', async () => {
