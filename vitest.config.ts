@@ -1,4 +1,4 @@
-import { defaultExclude, defineConfig } from 'vitest/config';
+import { defineConfig } from 'vitest/config';
 import { constantImports } from './tools/build/constant-imports.ts';
 import { contentFiles } from './tools/build/content-files.mjs';
 import { labs } from './tools/build/labs.ts';
@@ -36,7 +36,6 @@ export default defineConfig({
   // The manual's example imports the library as its readers do.
   resolve: { alias: { quorate: LIBRARY_ENTRY } },
   test: {
-    exclude: [...defaultExclude, ...(process.env.QUORATE_TESTS === 'outside-pages' ? ['src/pages/**'] : [])],
     // Only there to end a test that hangs: speed is measured by `npm run bench`.
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -18,12 +18,12 @@ export interface Tally {
   readonly skipped?: readonly string[];
   /** Lines to repeat at the end of the run. */
   readonly notes?: readonly string[];
-  /** Durations of the check's test files or tests. */
+  /** Durations of the check's test files. */
   readonly parts?: readonly { readonly name: string; readonly seconds: number }[];
   /** Printed instead of the command's output. */
   readonly text?: string;
-  /** The project's paths that the check has read, if that is known. */
-  readonly reads?: readonly string[];
+  /** The test files that failed, if nothing else did. */
+  readonly failedFiles?: readonly string[];
 }
 
 /** `npm test`, `npm run test:ci` and `npm run test:release`. Each includes the one before it, and `npm run test:sweep` has the rest. */
@@ -44,8 +44,8 @@ export interface Check {
   readonly needs?: readonly string[];
   /** A run that leaves it out, because smaller checks there assert all that it does. */
   readonly replacedIn?: Run;
-  /** It reads pages, labs, tests and the manual only through Node's `fs`, so an edit to one that it hasn't read leaves its pass valid. */
-  readonly isTraced?: boolean;
+  /** Its command is a test runner that finds its own files. `--shard=2/6` or some paths at its end make it run fewer. */
+  readonly isDivisible?: boolean;
   /** How many cores the command keeps busy. The default is 1. */
   readonly cores?: number;
   /** Why the check cannot run here, if it cannot. */

@@ -18,16 +18,22 @@ test('no two checks share a name, under which results are kept', () => {
 
 test('the gate or the sweep runs each file with a test that CI leaves out', () => {
   const isLeftOut = (path: string) =>
-    /\.(e2e|release\.test)\.ts$/.test(path) ||
+    path.endsWith('.release.test.ts') ||
     (/\.test\.tsx?$/.test(path) && /\/test-runs['.]|tags: \[?'release'/.test(readFileSync(path, 'utf8')));
-  const files = ['src', 'test', 'tools', 'e2e'].flatMap((folder) =>
-    listFiles(folder).map((path) => `${folder}/${path}`),
-  );
+  const files = ['src', 'test', 'tools'].flatMap((folder) => listFiles(folder).map((path) => `${folder}/${path}`));
   const leftOut = files.filter(isLeftOut);
   const operands = new Set(both.flatMap(({ command }) => command));
 
   expect(leftOut).toContain('src/corosync/quorum.test.ts');
   expect(leftOut.filter((path) => !operands.has(path))).toEqual([]);
+});
+
+test('the gate runs Playwright once, without choosing files or tests', () => {
+  const commands = chooseChecks(all, 'release').map(({ command }) => command.slice(1).join(' '));
+
+  expect(commands.filter((command) => command.includes('playwright'))).toEqual([
+    expect.stringMatching(/cli\.js test --workers=\d+ --output=\S+$/),
+  ]);
 });
 
 test('every lab, cause and kind of task is proved', () => {

@@ -52,7 +52,5 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
 const mutationTests = (module: string): Check => ({
   name: `mutation tests ${module}`,
   command: node('tools/mutation/main.mjs', '--cores', '1', module),
-  // Stryker copies the files that it uses.
-  isTraced: true,
   run: 'sweep',
 });

@@ -29,5 +29,6 @@ export function withNeeded(all: readonly Check[], wanted: readonly Check[]): Che
   for (const { needs = [] } of chosen)
     for (const needed of all.filter(({ name }) => needs.includes(name))) chosen.add(needed);
 
-  return all.filter((check) => chosen.has(check));
+  // A shard or a rerun of a divisible check is not among `all`.
+  return [...new Set([...all.filter((check) => chosen.has(check)), ...chosen])];
 }

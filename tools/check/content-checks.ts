@@ -107,7 +107,6 @@ const subcommand = (name: string, ...args: string[]): Check => ({
   name,
   command: quorate(...args),
   needs: ['command'],
-  isTraced: true,
 });
 
 const labs = (name: string, demands: readonly Demand[], ids: readonly string[]) =>

@@ -7,7 +7,7 @@ import type { Check, Run } from './check';
 import { allChecks } from './checks';
 import { chooseChecks, withNeeded } from './choose';
 import { recordedDurations, saveDurations } from './durations';
-import { traced } from './inputs/read-log';
+import { digestOfSources } from './fingerprint';
 import { ratchetChecks } from './ratchet/ratchet';
 import { recordingSuites } from './ratchet/recordings';
 import { currentCommit, KeptResults } from './results';
@@ -23,6 +23,7 @@ const OPTIONS = {
   release: FLAG,
   sweep: FLAG,
   resume: FLAG,
+  failed: FLAG,
   list: FLAG,
   status: FLAG,
   update: FLAG,
@@ -48,8 +49,7 @@ async function main(scratch: string): Promise<number> {
   const secondsOf = recordedDurations();
 
   if (values['save-durations']) {
-    const { current, stale } = results.statusOf(all);
-    saveDurations(all, [...current, ...stale]);
+    saveDurations(all, results.ofWhole(all));
     return 0;
   }
 
@@ -57,9 +57,11 @@ async function main(scratch: string): Promise<number> {
   const chosen = chooseChecks(all, run, words);
   const remarks: string[] = [];
 
-  if (run === 'release' && words.length === 0) {
-    // The sample rotates with the code, and stays when only a lab or the manual is edited.
-    const seed = values.seed ?? results.atStart.code.slice(0, 8);
+  if (run === 'release' && words.length === 0 && values.failed) {
+    // A fix changes the seed, so the failure may be of another sample.
+    chosen.push(...chooseChecks(all, 'sweep'));
+  } else if (run === 'release' && words.length === 0) {
+    const seed = values.seed ?? digestOfSources('.').slice(0, 8);
     const sample = sampleOf(chooseChecks(all, 'sweep'), seed, SAMPLE_SECONDS, secondsOf);
     chosen.push(...sample);
     remarks.push(`sample of npm run test:sweep, with --seed ${seed}: ${namesOf(sample).join(', ')}`);
@@ -71,7 +73,9 @@ async function main(scratch: string): Promise<number> {
 
   const isForRelease = run === 'release' || run === 'sweep';
   const allowsSkipped = values['allow-skipped'] || !isForRelease;
-  const wanted = values.shard ? shardOf(chosen, values.shard, secondsOf) : chosen;
+  const share = values.shard ? shardOf(chosen, values.shard, secondsOf) : chosen;
+  // Another sample gives other shares, so a check that failed may no longer be in this one.
+  const wanted = values.failed ? results.failed([...new Set([...share, ...chosen])]) : share;
   const due = values.status ? [] : withNeeded(all, values.resume ? results.open(wanted, allowsSkipped) : wanted);
 
   if (values.list) {
@@ -81,7 +85,7 @@ async function main(scratch: string): Promise<number> {
 
   const commit = currentCommit();
   const start = performance.now();
-  const checks = inStartOrder(due, secondsOf).map((check) => traced(check, '.', scratch));
+  const checks = inStartOrder(due, secondsOf);
   const write = (text: string) => process.stdout.write(text);
   const ran = await runChecks(checks, cores, write, (check, outcome) => results.keep(check, outcome, commit));
 

@@ -24,20 +24,26 @@ function byReport<Report>(file: string, tallyOf: (report: Report) => Tally) {
 export const byVitestReport = (file: string) => byReport<Tally>(file, (tally) => tally);
 
 export const byPlaywrightReport = (file: string) =>
-  byReport<JSONReport>(file, ({ stats, suites }) => {
+  byReport<JSONReport>(file, ({ stats, suites, errors }) => {
     const specs = suites.flatMap(specsOf);
-    const titles = (wanted: string) =>
-      specs.filter(({ tests }) => tests.some(({ status }) => status === wanted)).map(({ title }) => title);
+    const withStatus = (wanted: string) => specs.filter(({ tests }) => tests.some(({ status }) => status === wanted));
+
     return {
       passed: stats.expected,
       failed: stats.unexpected,
-      flaky: titles('flaky'),
-      skipped: titles('skipped'),
-      parts: specs.map(({ file, line, tests }) => ({
-        name: `e2e/${file}:${line}`,
-        seconds: tests.flatMap(({ results }) => results).reduce((total, { duration }) => total + duration / 1000, 0),
-      })),
+      flaky: withStatus('flaky').map(({ title }) => title),
+      skipped: withStatus('skipped').map(({ title }) => title),
+      failedFiles: errors.length > 0 ? [] : [...new Set(withStatus('unexpected').map(pathOf))],
+      parts: [...Map.groupBy(specs, pathOf)].map(([name, own]) => ({ name, seconds: secondsOf(own) })),
     };
   });
+
+const pathOf = ({ file }: JSONReportSpec) => `e2e/${file}`;
+
+const secondsOf = (specs: readonly JSONReportSpec[]) =>
+  specs
+    .flatMap(({ tests }) => tests)
+    .flatMap(({ results }) => results)
+    .reduce((total, { duration }) => total + duration / 1000, 0);
 
 const specsOf = ({ specs, suites = [] }: JSONReportSuite): JSONReportSpec[] => [...specs, ...suites.flatMap(specsOf)];

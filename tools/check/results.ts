@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
 import type { Check, Outcome } from './check';
-import { Inputs, inputsAmong } from './inputs/inputs';
+import { fingerprintOf } from './fingerprint';
 
 /** The commit that is being tested, with `+` if the checkout has changes. */
 export function currentCommit(): string {
@@ -14,12 +14,12 @@ export function currentCommit(): string {
 }
 
 interface Kept extends Outcome {
-  /** Of the inputs that it ran on. It has none if they changed while it ran. */
-  readonly key?: string;
+  /** Of what it ran on. It has none if that changed while it ran. */
+  readonly fingerprint?: string;
   readonly command: string;
 }
 
-/** A new lab or test can lengthen a command without changing what it has read. Absolute paths differ from run to run. */
+/** Tells a whole check from a rerun of its failed files. Absolute paths differ from run to run. */
 const commandOf = ({ command }: Check): string => command.filter((word) => !isAbsolute(word)).join(' ');
 
 export interface Status {
@@ -29,27 +29,18 @@ export interface Status {
   readonly notRun: readonly string[];
 }
 
-/** The latest outcome of each check. Each has a file of its own, so the results of shards are joined by copying. */
+/** The latest outcome of each check. */
 export class KeptResults {
-  /** The inputs when the run began. A later edit may have missed the builds that checks use. */
-  readonly atStart: Inputs;
+  /** The fingerprint when the run began. A later edit may have missed the builds that checks use. */
+  readonly #atStart: string;
 
   constructor(private readonly root: string) {
-    this.atStart = new Inputs(root);
+    this.#atStart = fingerprintOf(root);
   }
 
   keep(check: Check, outcome: Outcome, commit: string): void {
-    const reads = outcome.reads && inputsAmong(this.root, outcome.reads);
-    const key = this.atStart.keyOf(reads);
-    const isUnchanged = new Inputs(this.root).keyOf(reads) === key;
-    const kept: Kept = {
-      ...outcome,
-      text: undefined,
-      commit,
-      command: commandOf(check),
-      reads,
-      key: isUnchanged ? key : undefined,
-    };
+    const fingerprint = fingerprintOf(this.root) === this.#atStart ? this.#atStart : undefined;
+    const kept: Kept = { ...outcome, text: undefined, commit, command: commandOf(check), fingerprint };
 
     const file = this.#fileOf(outcome.name);
     const unfinished = `${file}.${process.pid}`;
@@ -58,27 +49,47 @@ export class KeptResults {
     renameSync(unfinished, file);
   }
 
+  /** The outcomes of these checks on any code, unless only some of their files ran. */
+  ofWhole(checks: readonly Check[]): Kept[] {
+    return checks.flatMap((check) => {
+      const kept = this.#read(check.name);
+      return kept?.command === commandOf(check) ? kept : [];
+    });
+  }
+
   statusOf(checks: readonly Check[]): Status {
-    const inputs = new Inputs(this.root);
+    const present = fingerprintOf(this.root);
     const kept = checks.flatMap(({ name }) => this.#read(name) ?? []);
-    const commands = new Map(checks.map((check) => [check.name, commandOf(check)]));
-    const current = kept.filter(
-      ({ name, command, key, reads }) => command === commands.get(name) && key === inputs.keyOf(reads),
-    );
+    const current = this.ofWhole(checks).filter(({ fingerprint }) => fingerprint === present);
 
     return {
       current,
-      stale: kept.filter((outcome) => !current.includes(outcome)),
+      stale: kept.filter(({ name }) => !current.some((outcome) => outcome.name === name)),
       notRun: checks.map(({ name }) => name).filter((name) => !kept.some((outcome) => outcome.name === name)),
     };
   }
 
-  /** The checks that have not passed on the present inputs. Unless `allowsSkipped`, a pass with a skipped test is not enough. */
+  /** The checks that have not passed on the present code and data. Unless `allowsSkipped`, a pass with a skipped test is not enough. */
   open(checks: readonly Check[], allowsSkipped: boolean): Check[] {
     const done = this.statusOf(checks).current.filter(
       ({ passed, failed, skipped = [] }) => failed === 0 && (skipped.length === 0 || (allowsSkipped && passed > 0)),
     );
     return checks.filter((check) => !done.some(({ name }) => name === check.name));
+  }
+
+  /** The checks that failed last time, on any code, and those that had to wait for them. Of a divisible one, only the failed files. */
+  failed(checks: readonly Check[]): Check[] {
+    return checks.flatMap((check): Check[] => {
+      const kept = this.#read(check.name);
+      if (!kept || check.unavailable || (kept.failed === 0 && kept.passed > 0)) return [];
+
+      const files = check.isDivisible ? (kept.failedFiles ?? []) : [];
+      if (files.length === 0) return [check];
+
+      // A shard would divide these files again.
+      const [program, ...args] = check.command;
+      return [{ ...check, command: [program, ...args.filter((word) => !word.startsWith('--shard=')), ...files] }];
+    });
   }
 
   #fileOf(name: string): string {

@@ -48,21 +48,31 @@ test('a test runner that has found no test, or has written no report, fails', as
   expect(text.split('\n').slice(-3)).toEqual(['FAILED: empty', 'FAILED: silent', '0 passed, 2 failed']);
 });
 
+const spec = (file: string, title: string, status: string, ...durations: number[]) => ({
+  title,
+  file,
+  tests: [{ status, results: durations.map((duration) => ({ duration })) }],
+});
+
 test('a browser test that passes on its retry is named as flaky and not counted as passed', async () => {
-  const spec = (title: string, line: number, status: string, ...durations: number[]) => ({
-    title,
-    file: 'a.e2e.ts',
-    line,
-    tests: [{ status, results: durations.map((duration) => ({ duration })) }],
-  });
-  const suites = [
-    { specs: [spec('steady', 1, 'expected', 2500)], suites: [{ specs: [spec('racy', 9, 'flaky', 2000, 1000)] }] },
-  ];
-  const file = report('browser', { stats: { expected: 1, unexpected: 0, flaky: 1 }, suites });
+  const racy = { specs: [spec('a.e2e.ts', 'racy', 'flaky', 2000, 1000)] };
+  const suites = [{ specs: [spec('a.e2e.ts', 'steady', 'expected', 2500)], suites: [racy] }];
+  const file = report('browser', { stats: { expected: 1, unexpected: 0, flaky: 1 }, suites, errors: [] });
   const text = await summaryOf(passing('browser', { judge: byPlaywrightReport(file) }));
   expect(text).toContain('FLAKY (browser): racy');
-  expect(text).toMatch(/3\.0 s {2}e2e\/a.e2e.ts:9\n +2\.5 s {2}e2e\/a.e2e.ts:1/);
+  expect(text).toContain('5.5 s  e2e/a.e2e.ts\n');
   expect(text.split('\n').at(-1)).toBe('1 passed, 0 failed');
+});
+
+test.each([
+  [[], ['e2e/b.e2e.ts']],
+  [[{ message: 'a worker crashed' }], []],
+])('with the errors %j outside its tests, a browser run blames %j', async (errors, blamed) => {
+  const suites = [{ specs: [spec('a.e2e.ts', 'good', 'expected', 1), spec('b.e2e.ts', 'bad', 'unexpected', 1)] }];
+  const file = report('failures', { stats: { expected: 1, unexpected: 1 }, suites, errors });
+  const [outcome] = await runChecks([passing('browser', { judge: byPlaywrightReport(file) })], 1, () => {});
+
+  expect(outcome?.failedFiles).toEqual(blamed);
 });
 
 test('a check starts only when a core is free and what it needs has ended', async () => {

@@ -15,6 +15,21 @@ test('the shards have each check once, and take equally long', () => {
   expect(shards.map(total)).toEqual([205, 205, 205, 205]);
 });
 
+test('each shard has its share of a divisible check, which the test runner chooses', () => {
+  const checks: Check[] = [...CHECKS.slice(0, 2), { name: '900', command: ['runner'], isDivisible: true }];
+  const commandsOf = (shard: string) =>
+    shardOf(checks, shard, secondsOf).map(({ name, command }) => [name, ...command]);
+
+  expect(commandsOf('1/2')).toEqual([
+    ['900 1/2', 'runner', '--shard=1/2'],
+    ['2', 'true'],
+  ]);
+  expect(commandsOf('2/2')).toEqual([
+    ['900 2/2', 'runner', '--shard=2/2'],
+    ['1', 'true'],
+  ]);
+});
+
 test.each(['0/4', '5/4', '2', 'a/b'])('there is no shard %s', (shard) => {
   expect(() => shardOf(CHECKS, shard, secondsOf)).toThrow('INDEX/COUNT');
 });

@@ -1,6 +1,6 @@
 import type { Check } from './check';
 import type { SecondsOf } from './durations';
-import { digestOf } from './inputs/snapshot';
+import { digestOf } from './fingerprint';
 
 /** Checks that others wait for come first, and then the longest, so that no core is idle at the end. */
 export function inStartOrder(checks: readonly Check[], secondsOf: SecondsOf): Check[] {
@@ -10,14 +10,20 @@ export function inStartOrder(checks: readonly Check[], secondsOf: SecondsOf): Ch
   return checks.toSorted((a, b) => rank(b) - rank(a) || secondsOf(b) - secondsOf(a));
 }
 
-/** One of several shares of about equal length. `shard` is written as Vitest's is: `2/8`. */
+/** One of several shares of about equal length. `shard` is written as Vitest's and Playwright's is: `2/8`. */
 export function shardOf(checks: readonly Check[], shard: string, secondsOf: SecondsOf): Check[] {
   const [index = 0, count = 0] = /^(\d+)\/(\d{1,3})$/.exec(shard)?.slice(1).map(Number) ?? [];
   if (index < 1 || index > count) throw new Error('--shard takes INDEX/COUNT, such as 2/8');
 
   const loads = new Array<number>(count).fill(0);
-  const share: Check[] = [];
-  for (const check of checks.toSorted((a, b) => secondsOf(b) - secondsOf(a))) {
+  const whole = checks.filter(({ isDivisible }) => !isDivisible);
+  const share = checks
+    .filter(({ isDivisible }) => isDivisible)
+    .map(
+      (check): Check => ({ ...check, name: `${check.name} ${shard}`, command: [...check.command, `--shard=${shard}`] }),
+    );
+
+  for (const check of whole.toSorted((a, b) => secondsOf(b) - secondsOf(a))) {
     const least = Math.min(...loads);
     const lightest = loads.indexOf(least);
 

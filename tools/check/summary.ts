@@ -5,7 +5,7 @@ const SLOWEST_MAX = 20;
 
 const ifMeasured = (processorSeconds: number) => (MEASURES_PROCESSOR_TIME ? processorSeconds : '-');
 
-/** The end of a run: the slowest tests, a table of durations, what needs attention, and `N passed, N failed` as the last line. */
+/** The end of a run: the slowest test files, a table of durations, what needs attention, and `N passed, N failed` as the last line. */
 export function summary(outcomes: readonly Outcome[], seconds: number, remarks: readonly string[] = []): string {
   const sum = (count: (outcome: Outcome) => number) => outcomes.reduce((total, each) => total + count(each), 0);
   const width = Math.max(...outcomes.map(({ name }) => name.length), 'whole run'.length);
@@ -37,5 +37,5 @@ export function summary(outcomes: readonly Outcome[], seconds: number, remarks: 
 function slowest(parts: NonNullable<Outcome['parts']>): string[] {
   if (parts.length === 0) return [];
   const shown = parts.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_MAX);
-  return ['slowest tests', ...shown.map((part) => `${part.seconds.toFixed(1).padStart(7)} s  ${part.name}`), ''];
+  return ['slowest test files', ...shown.map((part) => `${part.seconds.toFixed(1).padStart(7)} s  ${part.name}`), ''];
 }

@@ -37,22 +37,18 @@ const slowFiles = () =>
     .flatMap((folder) => listFiles(folder).map((path) => `${folder}/${path}`))
     .filter((path) => path.endsWith('.release.test.ts') && path !== RECORDED_RESULTS);
 
-/** If Vitest looks for tests among the pages, a check depends on them all. The tools' tests must, because some build the pages. */
-const scopeOf = (files: readonly string[]) => ({
-  QUORATE_TESTS: files.some((path) => /^(src\/pages|tools)\//.test(path)) ? 'all' : 'outside-pages',
-});
-
 export function vitestChecks(setting: Setting): Check[] {
-  // Each further worker imports and optimizes the whole simulator again.
-  const cores = Math.ceil(setting.cores / 2);
-  const everyday = (half: string, project: string): Check => ({
+  const everyday = (half: string, project: string, cores: number): Check => ({
     ...vitest(`${half} tests`, [project, EVERYDAY], setting, { QUORATE_TESTS: half, VITEST_MAX_WORKERS: `${cores}` }),
     cores,
+    isDivisible: true,
   });
 
   return [
-    everyday('integration', '--project=!release'),
-    { ...everyday('unit', '--project=everyday'), run: 'quick' },
+    // They take longer than the rest of CI together, so they would otherwise leave cores idle at the end.
+    everyday('integration', '--project=!release', setting.cores),
+    // Each further worker imports the sources again, and other checks keep the remaining cores busy.
+    { ...everyday('unit', '--project=everyday', Math.ceil(setting.cores / 2)), run: 'quick' },
     ...laterChecks('slow tests', SLOW, slowFiles(), setting),
     ...laterChecks('repetitions', REPEATED, filesWithRepetitions(), setting),
     ...recordedResultChecks(setting),
@@ -61,7 +57,7 @@ export function vitestChecks(setting: Setting): Check[] {
 
 function recordedResultChecks(setting: Setting): Check[] {
   const replay = (name: string, labs: readonly string[]) =>
-    vitest(name, [...SLOW, RECORDED_RESULTS], setting, { ...scopeOf([RECORDED_RESULTS]), QUORATE_LABS: labs.join() });
+    vitest(name, [...SLOW, RECORDED_RESULTS], setting, { QUORATE_LABS: labs.join() });
   const labs = new Set(recordedLabs().map(({ lab }) => lab));
 
   return [
@@ -75,17 +71,17 @@ function laterChecks(kind: string, filters: readonly string[], files: readonly s
     const chosen = files.filter((path) => pattern.test(path));
     if (chosen.length === 0) return [];
 
-    return [{ ...vitest(`${kind} of ${subject}`, [...filters, ...chosen], setting, scopeOf(chosen)), run: 'release' }];
+    return [{ ...vitest(`${kind} of ${subject}`, [...filters, ...chosen], setting), run: 'release' }];
   });
 
   const others = files.filter((path) => !Object.values(IN_GATE).some((pattern) => pattern.test(path)));
   const sweep = others.flatMap((path) => {
     const count = PARTS.get(path);
-    if (!count) return vitest(`${kind} ${path}`, [...filters, path], setting, scopeOf([path]));
+    if (!count) return vitest(`${kind} ${path}`, [...filters, path], setting);
 
     const parts = Array.from({ length: count }, (_, at) => `${at + 1}/${count}`);
     return parts.map((part) =>
-      vitest(`${kind} ${path} ${part}`, [...filters, path], setting, { ...scopeOf([path]), QUORATE_TEST_PART: part }),
+      vitest(`${kind} ${path} ${part}`, [...filters, path], setting, { QUORATE_TEST_PART: part }),
     );
   });
 
@@ -103,7 +99,6 @@ function vitest(
   return {
     name,
     command: tool('vitest', 'run', ...filters, '--reporter=default', '--reporter=./tools/check/vitest-reporter.ts'),
-    isTraced: true,
     setUp: async () => ({ VITEST_MAX_WORKERS: '1', QUORATE_TESTS: 'all', QUORATE_REPORT: report, ...env }),
     judge: byVitestReport(report),
   };

@@ -1,10 +1,12 @@
 import { writeFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative, sep } from 'node:path';
 import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 import type { Tally } from './check';
 
 /** The note of a test that test-part.ts leaves to another check. */
 export const OTHER_PART = 'in another part';
+
+const pathOf = ({ moduleId }: TestModule) => relative('.', moduleId).replaceAll(sep, '/');
 
 /** Writes a run's tally to the file that QUORATE_REPORT names. Vitest's JSON report leaves imports and hooks out of a file's duration. */
 export default class TallyReporter implements Reporter {
@@ -24,7 +26,7 @@ export default class TallyReporter implements Reporter {
     return this.#filter.startsWith('!') ? !tags.includes(this.#filter.slice(1)) : tags.includes(this.#filter);
   }
 
-  onTestRunEnd(modules: readonly TestModule[]): void {
+  onTestRunEnd(modules: readonly TestModule[], unhandledErrors: readonly unknown[]): void {
     const tests = (state: 'passed' | 'failed' | 'skipped') =>
       modules.flatMap(({ children }) => [...children.allTests(state)]);
     const tally: Tally = {
@@ -33,9 +35,10 @@ export default class TallyReporter implements Reporter {
       skipped: tests('skipped')
         .filter((test) => this.#isChosen(test))
         .map(({ fullName }) => fullName),
+      failedFiles: unhandledErrors.length > 0 ? [] : modules.filter((module) => !module.ok()).map(pathOf),
       parts: modules.map((module) => {
         const { collectDuration, duration } = module.diagnostic();
-        return { name: relative('.', module.moduleId), seconds: (collectDuration + duration) / 1000 };
+        return { name: pathOf(module), seconds: (collectDuration + duration) / 1000 };
       }),
     };
     writeFileSync(process.env.QUORATE_REPORT as string, JSON.stringify(tally));

@@ -16,7 +16,6 @@ export function ratchetChecks(suites: readonly Suite[], mode: Mode, baselines = 
       ...suite,
       name,
       needs: ['command'],
-      isTraced: true,
       judge: ({ stdout, output }: Execution) => {
         let results: Results;
         try {
@@ -25,8 +24,7 @@ export function ratchetChecks(suites: readonly Suite[], mode: Mode, baselines = 
           return { passed: 0, failed: 1, text: `${output}\nThe replay did not finish: ${error}\n` };
         }
 
-        const baseline = `${baselines}/${suite.name}.json`;
-        return { ...judge(results, baseline, mode, `npm test -- --update "${name}"`), reads: [baseline] };
+        return judge(results, `${baselines}/${suite.name}.json`, mode, `npm test -- --update "${name}"`);
       },
     };
   });
