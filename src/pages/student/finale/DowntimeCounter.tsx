@@ -1,3 +1,4 @@
+import { outagesSince } from '../../../analysis/judge/downtime';
 import { downtimeAt } from '../../../views/account/account-view';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
@@ -11,11 +12,21 @@ export default function DowntimeCounter() {
   const language = useSettings((settings) => settings.language);
   const account = useSession(({ view }) => view.account);
   const now = useSession(({ view }) => view.clock.now);
+  const services = useSession(({ view }) => view.services);
   const downtime = account && downtimeAt(account, now);
   if (!downtime) return null;
+
+  // The trial may be about another service than the one whose clients wait.
+  const missed = services.filter((service) => outagesSince([service], account.from, now).length > 0);
+  const names = services.length > 1 && missed.length > 0 && ` (${missed.map(({ id }) => id).join(', ')})`;
+
   return (
     <span className="downtime-counter" role="timer" data-down={downtime.isDown}>
-      <strong>{downtimeText(downtime.ms, language)}</strong> <small>{downtime.isDown ? t.downNow : t.downtime}</small>
+      <strong>{downtimeText(downtime.ms, language)}</strong>{' '}
+      <small>
+        {downtime.isDown ? t.downNow : t.downtime}
+        {names}
+      </small>
     </span>
   );
 }
