@@ -9,6 +9,7 @@ import { asTranslated } from '../../../text/translated';
 import type { HistoryEntry } from '../../../world/history';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
+import { keepStrayKeys, takeKeptKeys } from '../../shared/terminals/kept-keys';
 import { useProgress } from '../course/progress';
 import GoOnButton from './GoOnButton';
 import PartLinks from './PartLinks';
@@ -173,4 +174,19 @@ test.each([
   await userEvent.click(steps[open + 1] ?? expect.unreachable());
 
   expect(screen.getByRole('dialog').querySelector('.primary')).toHaveTextContent(main);
+});
+
+test('a line that is typed right after the click is kept, however long the engine takes to answer', async () => {
+  const running = Promise.withResolvers<never[]>();
+  answers.set('step.running', running.promise);
+  keepStrayKeys(() => {});
+  takeKeptKeys();
+  show(SLIDES, { [SLIDES]: begun(1) });
+
+  await press('Begin the exercise');
+  await userEvent.keyboard('pcs status{Enter}');
+  await act(async () => running.resolve([]));
+
+  expect(takeKeptKeys()).toBe('pcs status\r');
+  expect(requests()).toEqual(['step.running', 'step.goOn']);
 });

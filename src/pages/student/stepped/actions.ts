@@ -3,7 +3,7 @@ import type { Part } from '../../../lab/steps/outline';
 import type { Translated } from '../../../text/translated';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
-import { prepareWorld } from '../../shared/state/entry';
+import { enterWorld, prepareWorld } from '../../shared/state/entry';
 import { latestView } from '../../shared/state/session';
 import { forgetPlaces } from '../lab/steps/place';
 import { closeRefusal, useRefusal } from './refusal-state';
@@ -24,8 +24,10 @@ export async function goOn(to: Part): Promise<void> {
   if (obstacles && obstacles.length > 0) useRefusal.setState({ refusal: { to, obstacles } });
 }
 
-/** Asks first if going on would end a program, or replace work in that part. */
-export async function askToGoOn(to: Part): Promise<void> {
+/** Asks first if going on would end a program, or replace work in that part. Keys are kept from the click on. */
+export const askToGoOn = (to: Part): Promise<void> => enterWorld(() => askOrGoOn(to));
+
+async function askOrGoOn(to: Part): Promise<void> {
   const running = await engine().ask('step.running', null).catch(showError);
   if (!running) return;
 
