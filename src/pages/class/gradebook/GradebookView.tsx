@@ -30,7 +30,7 @@ export default function GradebookView() {
   const [words, general] = [useMessages(bookMessages), useMessages(classMessages)];
   const language = useSettings((settings) => settings.language);
   const saving = useRecords((state) => state.saving);
-  const { gradebook, title, unknown, unreadable, waiting, canRetry } = useGradebook();
+  const { gradebook, title, selfTimed, unknown, unreadable, waiting, canRetry } = useGradebook();
   const [problem, setProblem] = useState<Translated | null>(null);
   // The open lab's workers may find a result of another lab at any time.
   const hasStrays = strayRows().length > 0;
@@ -113,6 +113,11 @@ export default function GradebookView() {
           </button>
         </div>
       )}
+      {selfTimed.map((lab) => (
+        <p key={lab.id}>
+          {lab.title[language]}: {general.selfTimed}
+        </p>
+      ))}
       <Causes />
       {gradebook.rows.length > 0 ? <GradebookTable {...gradebook} /> : <p className="class-empty">{words.empty}</p>}
       <ChangedGrades gradebook={gradebook} />

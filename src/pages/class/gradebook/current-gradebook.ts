@@ -26,6 +26,7 @@ export function currentGradebook(gap?: Gap) {
     known,
     unknown,
     title: course?.title,
+    selfTimed: SECRET ? [] : tables.filter(({ lab, rows }) => lab.isTimed && rows > 0).map(({ lab }) => lab),
     unreadable: rows.filter(({ submission }) => !submission.label && submission.refused),
     canRetry: submissions.some(needsRetry),
     waiting: ended.length + submissions.filter((each) => isDue(each) && (!each.label || hasLab(each.label.lab))).length,
