@@ -65,6 +65,7 @@ const en = {
   },
   gradeWith: (release: string) => `To get its grade, open it in Quorate ${release}.`,
   testWith: (release: string) => `To see whether it passes the test of its own release, open it in Quorate ${release}.`,
+  isInDoubt: 'The grade may be too low, because Quorate could not judge a part of the work.',
   lacksRevision: 'The grade may be too low, because an earlier revision of the lab is missing.',
   spansUpgrade: 'The grade may be too low, because a sitting was typed in one release and graded in another.',
   hasOpenResult: 'The grade may be too low, because another result is not verified.',
@@ -135,6 +136,7 @@ const ko: typeof en = {
   gradeWith: (release) => `Quorate ${release} 버전에서 열면 채점할 수 있습니다.`,
   testWith: (release) =>
     `이 결과를 만든 Quorate ${release} 버전에서 열면 당시의 테스트를 통과하는지 확인할 수 있습니다.`,
+  isInDoubt: 'Quorate가 판정하지 못한 부분이 있어 점수가 실제보다 낮을 수 있습니다.',
   lacksRevision: '실습의 이전 리비전이 없어 점수가 실제보다 낮을 수 있습니다.',
   spansUpgrade: '응시할 때와 다른 릴리스로 채점하여 점수가 실제보다 낮을 수 있습니다.',
   hasOpenResult: '검증되지 않은 다른 결과가 있어 점수가 실제보다 낮을 수 있습니다.',

@@ -209,6 +209,13 @@ test('the result that counts tells of a later, worse sitting', () => {
   expect(roster.filter(({ grade }) => grade).map((row) => notesOf(row, 'en'))).toEqual(['Sat this exam 2 times.']);
 });
 
+test('a grade that rests on something unjudged says so', () => {
+  const half = submission('A', 1);
+  const roster = rosterOf([{ ...half, verified: { ...half.verified!, isInDoubt: true } }, submission('B', 1)]);
+
+  expect(roster.map((row) => notesOf(row, 'en'))).toEqual([expect.stringContaining('could not judge'), '']);
+});
+
 test('the columns of a drawn exam are the tasks that its students had', () => {
   const withPaper = (name: string, ...ids: string[]): Submission => {
     const plain = submission(name, 1);

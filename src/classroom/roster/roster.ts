@@ -195,6 +195,7 @@ export function notesOf(row: Row, language: Language): string {
     recorded && claimText(recorded, language),
     otherRelease && !override && (verified ? words.testWith(otherRelease) : words.gradeWith(otherRelease)),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
+    verified?.isInDoubt && !override && words.isInDoubt,
     lacksRevision && words.lacksRevision,
     spansUpgrade && words.spansUpgrade,
     row.hasOpenResult && words.hasOpenResult,

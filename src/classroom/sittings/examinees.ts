@@ -120,8 +120,9 @@ export function sittingNotes(sitting: Sitting, now: number, language: Language):
 function gradeNotes(cell: Cell | undefined, language: Language): string[] {
   const words = rosterMessages[language];
   const notes = cell?.results.flatMap(
-    ({ grade, lacksRevision, spansUpgrade, submission: { isUntimed, refused, recorded } }) => [
+    ({ grade, override, lacksRevision, spansUpgrade, submission: { isUntimed, verified, refused, recorded } }) => [
       grade && isUntimed && words.untimed,
+      verified?.isInDoubt && !override && words.isInDoubt,
       lacksRevision && words.lacksRevision,
       spansUpgrade && words.spansUpgrade,
       refused && refusalText(refused, language),

@@ -6,6 +6,7 @@ import { readLab } from '../../lab/format/read-lab';
 import { hasSameGrading, hasSameStart } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import { countedTrials } from '../../lab/grading/counted-trials';
+import type { ExamProgress } from '../../lab/grading/exam';
 import type { Verdict } from '../../lab/grading/goals';
 import { bestAttempt, isFullMarks } from '../../lab/grading/grade';
 import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
@@ -16,6 +17,7 @@ import type { Stage } from '../replay/stage';
 import { hasOutdatedLatch } from '../revisions/legacy';
 import { onFairStart, onStart } from '../revisions/own-start';
 import { type LabHistory, type Lineage, lineageOf, type Revision } from '../revisions/registry';
+import { isInDoubt } from './doubt';
 import { RefusalError } from './refusal';
 import { type Result, sealed } from './result';
 import { runIdOf } from './run';
@@ -54,6 +56,8 @@ export interface VerifiedResult {
   readonly gradedBy?: GradedBy;
   /** What was still under way in the terminals, and so is not part of the grade. */
   readonly ungraded?: readonly PendingWork[];
+  /** It lacks points for a goal or a trial that could not be judged. */
+  readonly isInDoubt?: true;
   /** Only in grade records up to 1.4.0: it is a sitting that was typed in another release. */
   readonly spansUpgrade?: true;
   /** Only in grade records of 1.4.0: it fails a test that the release which made it may have passed. */
@@ -199,7 +203,12 @@ async function replayFor(revision: Revision, result: Result, { start }: Lineage,
 
 async function grade(result: Result, replayed: ReplayedResult): Promise<VerifiedResult> {
   const { run, lab, world, verdicts, observer } = replayed;
-  const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, async () => {}) : null;
+  let hasDoubt = verdicts.some(isInDoubt);
+  const noteDoubt: ExamProgress = (_done, _of, attempt) => {
+    if (attempt?.isUnjudged && attempt.result.verdict === 'failed') hasDoubt = true;
+  };
+  const exam = scoreOf(lab.goals, verdicts).passed ? await lab.exam(world, noteDoubt) : null;
+
   return {
     verdicts,
     score: scoreOf(lab.goals, verdicts, lab.trials, exam, lab.passMark),
@@ -210,6 +219,7 @@ async function grade(result: Result, replayed: ReplayedResult): Promise<Verified
     elapsed: world.now - observer.startedAt,
     steps: observer.steps,
     ...(observer.pendingWork.length > 0 && { ungraded: observer.pendingWork }),
+    ...(hasDoubt && { isInDoubt: true }),
     runId: runIdOf(run),
     otherValues: world.lab?.seed !== undefined && run.start.seed !== studentSeed(result.name),
   };
