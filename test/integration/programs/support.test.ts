@@ -128,6 +128,14 @@ describe('options that administrators use', () => {
       'sleep 99 & sleep 1; echo n | killall -i sleep >/dev/null; pgrep -c sleep; echo y | killall -i sleep >/dev/null; echo $?',
       /^1\n(.*\n)?0\n/,
     ],
+    [
+      'timeout 2 tail -f /dev/null & sleep 1; (sleep 3; echo y) | killall -i tail 2>&1; echo $?',
+      /No such process\n(.*\n)?1\n/,
+    ],
+    [
+      'sleep 2 > held & sleep 1; (sleep 3; echo y) | fuser -ki held 2>&1; true',
+      /Could not kill process \d+: No such process/,
+    ],
     ['pstree -A -s $(pgrep -o sshd)', /^systemd---sshd/],
     ['fuser -l', /^HUP INT QUIT /],
     [

@@ -160,7 +160,9 @@ export const fuser: Program = async (process) => {
       for (const { pid, access } of uses) {
         if (given.has('writeonly') && !access.startsWith('F')) continue;
         if (given.has('interactive') && !(await confirm(process, `Kill process ${pid}`))) continue;
-        const problem = send(pid, findSignal(signal?.slice(1) ?? 'KILL')?.name ?? 'KILL');
+        // The process may have ended during the question.
+        const kill = given.has('interactive') ? sender(process) : send;
+        const problem = kill(pid, findSignal(signal?.slice(1) ?? 'KILL')?.name ?? 'KILL');
         if (problem !== null) await process.stderr.write(`Could not kill process ${pid}: ${problem}\n`);
       }
     }

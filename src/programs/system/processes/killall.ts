@@ -53,7 +53,8 @@ export const killall: Program = async (process) => {
     for (const record of records) {
       const question = `${name === 'TERM' ? 'Kill' : 'Signal'} ${processName(record)}(${record.pid})`;
       if (options.has('interactive') && !(await confirm(process, question))) continue;
-      const problem = send(record.pid, name);
+      // The process may have ended during the question.
+      const problem = (options.has('interactive') ? sender(process) : send)(record.pid, name);
       if (problem !== null) {
         await process.stderr.write(`${operand}(${record.pid}): ${problem}\n`);
         status = 1;
