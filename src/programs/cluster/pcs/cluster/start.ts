@@ -1,5 +1,6 @@
 import { entryOf } from '../../../../kernel/records';
 import { exists } from '../../../../machine/files';
+import { noticeNotSimulated } from '../../../../machine/support-notice';
 import { readCib } from '../../../../pacemaker/cib/access';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import { hasJoined, isMember } from '../../../../pacemaker/cib/node-state';
@@ -10,7 +11,7 @@ import { localConf } from '../corosync-conf';
 import { PcsError } from '../errors';
 import { parseTimeout } from '../options';
 import { PcsUsageError } from '../router';
-import { askHosts, oldComplaint, ROOT } from '../rpc/client';
+import { askHosts, oldComplaint, ROOT, requestTimeout } from '../rpc/client';
 import { type KnownHosts, readKnownHosts } from '../rpc/hosts';
 import { hasDevice, isActive, SUBPROCESS_MS, startOn, stopOn } from '../rpc/server';
 
@@ -18,6 +19,7 @@ import { hasDevice, isActive, SUBPROCESS_MS, startOn, stopOn } from '../rpc/serv
 const POLL_INTERVAL_MS = 1000;
 /** `--wait` without a number, in s. */
 const LONGEST_WAIT_S = 15 * 60;
+const SLOW_START = "pcs's error for a start that outlasts --request-timeout";
 
 /** The nodes that words and `--all` name; null: this machine alone. */
 function targets(pcs: Pcs, args: string[]): string[] | null {
@@ -79,7 +81,16 @@ async function startHere(pcs: Pcs): Promise<void> {
 
 async function startNodes(pcs: Pcs, nodes: readonly string[]): Promise<void> {
   const known = readKnownHosts(pcs);
-  const answers = await askHosts(pcs, known, nodes, startOn);
+  const { process } = pcs;
+  const deadline = process.world.now + requestTimeout(pcs);
+  const answers = await askHosts(pcs, known, nodes, async (remote) => {
+    const failure = await startOn(remote);
+    // The real pcs has reported an error by then, while the node goes on starting.
+    if (remote.process.world.now > deadline)
+      remote.process.transact((world) => noticeNotSimulated(world, process.machineName, SLOW_START));
+    return failure;
+  });
+
   const outcomes = answers.map(({ host, contact, value }): Outcome => {
     if (contact.kind !== 'connected') return { host, failure: oldComplaint(host, contact) };
     return { host, failure: value ?? null };

@@ -8,6 +8,7 @@ import { CONNECT_ERRORS, connect, type Failure } from '../../../../network/reach
 import { resolveHost } from '../../../../network/resolve';
 import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
+import type { Millis } from '../../../../world/time';
 import type { World } from '../../../../world/world';
 import type { Pcs } from '../context';
 import { error, type Report, warning } from '../reports';
@@ -111,6 +112,9 @@ async function reachPcsd(branch: Process, pcs: Pcs, known: KnownHosts, host: str
   return last;
 }
 
+export const requestTimeout = (pcs: Pcs): Millis =>
+  Number(pcs.options.value('--request-timeout') ?? DEFAULT_TIMEOUT_S) * 1000;
+
 /** A TLS connection to a pcsd, without any login. */
 export async function connectPcsd(
   branch: Process,
@@ -123,7 +127,7 @@ export async function connectPcsd(
   const [ip] = isAddress(address) ? [address] : resolveHost(branch.world, branch.machineName, address);
   if (ip === undefined) return { kind: 'unreachable', reason: `Could not resolve host: ${address}` };
   const way = connect(branch.world, branch.machineName, ip, port, 'tcp');
-  const timeout = Number(pcs.options.value('--request-timeout') ?? DEFAULT_TIMEOUT_S) * 1000;
+  const timeout = requestTimeout(pcs);
   if (way.kind === 'connected' && isListenerSuspended(branch.world.machines[way.machine], port)) {
     await branch.sleep(timeout);
     return {
