@@ -179,6 +179,7 @@ test.each([
 test('a line that is typed right after the click is kept, however long the engine takes to answer', async () => {
   const running = Promise.withResolvers<never[]>();
   answers.set('step.running', running.promise);
+  useSession.setState({ entering: false });
   keepStrayKeys(() => {});
   takeKeptKeys();
   show(SLIDES, { [SLIDES]: begun(1) });
