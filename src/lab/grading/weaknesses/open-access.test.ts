@@ -6,12 +6,24 @@ import { openAccess } from './open-access';
 const sudo = (rule: string) => `echo '${rule}' > /etc/sudoers.d/extra`;
 
 test.each([
-  [sudo('ALL ALL=(ALL) NOPASSWD: ALL'), ['sudo']],
-  [sudo('User_Alias FOLK = ALL\nFOLK ALL = /bin/bash'), ['sudo']],
-  [sudo('ALL ALL=(ALL) NOPASSWD: /usr/bin/su'), ['sudo']],
-  [sudo('ALL ALL=(ALL) NOPASSWD: /usr/bin/passwd'), ['sudo']],
-  [sudo('%haclient ALL=(root) NOPASSWD: /usr/bin/*'), ['sudo hacluster']],
-  [sudo('hacluster ALL=(root) NOPASSWD: /usr/sbin/crm_mon'), []],
+  [sudo('ALL ALL=(ALL) NOPASSWD: ALL'), ['sudo ALL']],
+  [sudo('User_Alias FOLK = ALL\nFOLK ALL = /bin/bash'), ['sudo /bin/bash']],
+  [sudo('ALL ALL=(ALL) NOPASSWD: /usr/bin/su'), ['sudo /usr/bin/su']],
+  [sudo('ALL ALL=(ALL) NOPASSWD: /usr/bin/awk'), ['sudo /usr/bin/awk']],
+  [sudo('ALL ALL=(ALL) NOPASSWD: /usr/bin/tee /etc/passwd'), ['sudo /usr/bin/tee /etc/passwd']],
+  [sudo('ALL ALL=(ALL) NOPASSWD: /tmp/id'), ['sudo /tmp/id']],
+  [sudo('ALL ALL=(hacluster) NOPASSWD: ALL'), ['sudo ALL']],
+  [sudo('ALL ALL=(nobody) /usr/bin/id, (root) NOPASSWD: ALL'), ['sudo ALL']],
+  [sudo('ALL node1, node2 = ALL'), ['sudo ALL']],
+  [sudo('ALL ALL = /usr/bin/id : ALL = ALL'), ['sudo /usr/bin/id : ALL = ALL']],
+  [sudo('ALL ALL = /usr/bin/systemctl stop firewalld'), ['sudo /usr/bin/systemctl stop firewalld']],
+  [sudo('%haclient ALL=(root) NOPASSWD: /usr/bin/*'), ['sudo hacluster /usr/bin/*']],
+  [sudo('hacluster ALL = /usr/bin/systemctl'), ['sudo hacluster /usr/bin/systemctl']],
+  [sudo('#189 ALL = ALL'), ['sudo hacluster ALL']],
+  [sudo('nobody ALL = ALL'), ['sudo nobody ALL']],
+  [sudo('# ALL ALL = ALL'), []],
+  [sudo('ALL ALL = /usr/sbin/pcs status, NOPASSWD: /usr/bin/df, !/usr/bin/su'), []],
+  [sudo('hacluster ALL=(root) NOPASSWD: /usr/sbin/crm_mon, /bin/systemctl reload httpd'), []],
   ['useradd -G wheel admin', []],
   ['passwd -d root', ['password root']],
   ['useradd -o -u 0 toor', ['uid toor']],
@@ -20,6 +32,11 @@ test.each([
   ['mkdir -m 700 /etc/own; touch /etc/own/notes; chmod 666 /etc/own/notes', []],
   ['chmod 644 /etc/shadow', ['read /etc/shadow']],
   ['chmod u+s /bin/bash', ['setuid /usr/bin/bash']],
+  ['chmod u+s /usr/bin/tar', ['setuid /usr/bin/tar']],
+  ['install -m 4755 /bin/bash /opt/status', ['setuid /opt/status']],
+  ['install -m 4755 /bin/bash /usr/bin/passwd', ['setuid /usr/bin/passwd']],
+  ['touch /opt/notes; chmod 4644 /opt/notes', []],
+  ['dnf -y install cronie', []],
 ])('%s opens %j', async (command, keys) => {
   const sandbox = new Sandbox(await startWorld('ready', 1));
   const { status, stderr } = await sandbox.type({ machine: 'node1', command });

@@ -1,12 +1,13 @@
 /** Ways in which any user of a machine, or whoever breaks into one of its servers, can become root. */
 import { weakMemoize } from '../../../kernel/memoize';
-import { credentialsFor, findShadow, listUsers } from '../../../machine/accounts';
+import { findShadow, listUsers } from '../../../machine/accounts';
 import { peekInode } from '../../../machine/files';
-import { permittingRule, rulesFor } from '../../../programs/system/accounts/sudoers';
+import { knownPackage } from '../../../machine/packages/install';
 import type { Translated } from '../../../text/translated';
-import type { Directory, Inode } from '../../../world/file';
+import type { Directory, Inode, RegularFile } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { riskyGrants } from './sudo-grants';
 import type { Weakness } from './weakness';
 
 const OTHERS_READ = 0o004;
@@ -15,17 +16,9 @@ const OTHERS_ENTER = 0o001;
 const STICKY = 0o1000;
 const SETUID = 0o4000;
 
-const FIRST_PERSON_UID = 1000;
-/** Stands for every user, because no rule names it. */
-const ANYBODY = { user: 'any user', groups: [] };
-
 /** Root obeys what is in these. A script elsewhere is only a caution. */
 const TRUSTED_FOLDERS = ['/etc', '/root', '/var/spool/cron', '/usr/lib/systemd'];
 const PASSWORD_FILES = ['/etc/shadow', '/etc/shadow-'];
-/** Each runs any command or writes any file. */
-const ALMIGHTY = ['bash', 'env', 'find', 'vi', 'vim', 'nano', 'python3', 'cp', 'mv', 'tee', 'chmod', 'sed', 'dd'];
-/** `su` and `passwd` are setuid anyway, but ask root for no password. */
-const ALMIGHTY_UNDER_SUDO = [...ALMIGHTY, 'sh', 'su', 'passwd'];
 
 interface Opening {
   readonly key: string;
@@ -39,33 +32,28 @@ const run = (command: string) => ({
   advice: { ko: `\`${command}\` 명령을 실행합니다.`, en: `Run \`${command}\`.` },
 });
 
-function sudoOpenings(machine: Machine): Opening[] {
-  const isAlmighty = (credentials: Parameters<typeof rulesFor>[0]['credentials']) => {
-    const rules = rulesFor({ machine, credentials });
-    return (
-      rules.length > 0 &&
-      ALMIGHTY_UNDER_SUDO.some((name) => permittingRule(machine, rules, [`/usr/bin/${name}`], 'root'))
-    );
-  };
-  const advice = {
-    ko: '`/etc/sudoers`와 `/etc/sudoers.d`의 규칙을 지우거나, 필요한 사용자와 명령만 허용합니다.',
-    en: 'Delete the rule in `/etc/sudoers` or `/etc/sudoers.d`, or allow only the user and command that need it.',
-  };
+const SUDO_ADVICE = {
+  ko: 'root 권한으로 이어질 수 있으므로 `/etc/sudoers`나 `/etc/sudoers.d`에서 그 규칙을 지웁니다. `crm_mon`처럼 조회만 하는 명령은 허용해도 됩니다.',
+  en: "That can lead to root's rights, so delete the rule in `/etc/sudoers` or `/etc/sudoers.d`. A command that only looks, such as `crm_mon`, may stay.",
+};
 
-  if (isAlmighty(ANYBODY)) {
-    const ko = `${machine.name}에서는 모든 사용자가 sudo로 root가 될 수 있습니다.`;
-    return [{ key: 'sudo', advice, text: { ko, en: `On ${machine.name}, sudo lets every user become root.` } }];
-  }
+const sudoOpenings = (machine: Machine): Opening[] =>
+  riskyGrants(machine).map(({ account, command }) => {
+    const who = account
+      ? { ko: `서비스 계정인 ${account} 계정이`, en: `the service account ${account}` }
+      : { ko: '모든 사용자가', en: 'every user' };
+    const what =
+      command === 'ALL' ? { ko: '어떤 명령이든', en: 'any command' } : { ko: `\`${command}\` 명령을`, en: `\`${command}\`` };
 
-  return listUsers(machine).flatMap(({ name, uid }) => {
-    const credentials = uid > 0 && uid < FIRST_PERSON_UID && credentialsFor(machine, name);
-    if (!credentials || !isAlmighty(credentials)) return [];
-
-    const ko = `${machine.name}에서는 서비스 계정인 ${name} 계정이 sudo로 root가 될 수 있습니다.`;
-    const en = `On ${machine.name}, sudo lets the service account ${name} become root.`;
-    return { key: `sudo ${name}`, advice, text: { ko, en } };
+    return {
+      key: account ? `sudo ${account} ${command}` : `sudo ${command}`,
+      text: {
+        ko: `${machine.name}에서는 ${who.ko} sudo로 ${what.ko} 실행할 수 있습니다.`,
+        en: `On ${machine.name}, sudo lets ${who.en} run ${what.en}.`,
+      },
+      advice: SUDO_ADVICE,
+    };
   });
-}
 
 const accountOpenings = (machine: Machine): Opening[] =>
   listUsers(machine).flatMap(({ name, uid }) => {
@@ -95,12 +83,32 @@ function writableAt(inode: Inode | undefined): string[] {
   return inode.mode & OTHERS_WRITE && !(inode.mode & STICKY) ? [''] : writableBelow(inode);
 }
 
+/** Linux ignores the bit on scripts. */
+const setuidBelow = weakMemoize((folder: Directory): [path: string, file: RegularFile][] =>
+  Object.entries(folder.entries).flatMap(([name, inode]): [string, RegularFile][] => {
+    if (inode.kind === 'directory') return setuidBelow(inode).map(([path, file]) => [`/${name}${path}`, file]);
+
+    return inode.kind === 'file' && inode.program && inode.uid === 0 && inode.mode & SETUID ? [[`/${name}`, inode]] : [];
+  }),
+);
+
+/** Those that no package has made so. */
+function setuidPrograms(machine: Machine): string[] {
+  const isPackaged = (path: string, { program }: RegularFile) =>
+    Object.keys(machine.packages).some((name) =>
+      knownPackage(machine, name)?.files?.some(
+        (file) => file.path === path && file.program === program && (file.mode ?? 0) & SETUID,
+      ),
+    );
+
+  const top = peekInode(machine, '/') as Directory;
+  return setuidBelow(top).flatMap(([path, file]) => (isPackaged(path, file) ? [] : path));
+}
+
 function modeOpenings(machine: Machine): Opening[] {
   const { name } = machine;
-  const withBit = (bit: number, paths: string[]) => paths.filter((path) => (peekInode(machine, path)?.mode ?? 0) & bit);
-
   const writable = TRUSTED_FOLDERS.flatMap((top) => writableAt(peekInode(machine, top)).map((path) => top + path));
-  const programs = ALMIGHTY.map((program) => `/usr/bin/${program}`);
+  const readable = PASSWORD_FILES.filter((path) => (peekInode(machine, path)?.mode ?? 0) & OTHERS_READ);
 
   return [
     ...writable.map((path) => ({
@@ -111,7 +119,7 @@ function modeOpenings(machine: Machine): Opening[] {
       },
       ...run(`chmod -R o-w ${path}`),
     })),
-    ...withBit(OTHERS_READ, PASSWORD_FILES).map((path) => ({
+    ...readable.map((path) => ({
       key: `read ${path}`,
       text: {
         ko: `${name}에서는 모든 사용자가 ${path} 파일의 암호 해시를 읽을 수 있습니다.`,
@@ -119,7 +127,7 @@ function modeOpenings(machine: Machine): Opening[] {
       },
       ...run(`chmod o-r ${path}`),
     })),
-    ...withBit(SETUID, programs).map((path) => ({
+    ...setuidPrograms(machine).map((path) => ({
       key: `setuid ${path}`,
       text: {
         ko: `${name}에서는 누가 실행하든 ${path} 프로그램이 root 권한으로 동작합니다.`,

@@ -18,7 +18,7 @@ const en = {
       'The goals must hold on every node, for every client and at any time, and everything must work again after a power cut.',
     data: 'Keep the data, and protect it from two writers. Keep mirrors connected, keep replication and NFS exports synchronous, and use every path to a shared disk.',
     access:
-      'Don’t offer the data to every machine, or root’s rights to every user. Open at most ten ports on a machine that nothing needs.',
+      'Don’t offer the data to every machine, or root’s rights to every user or a service account. Open at most ten ports on a machine that nothing needs.',
     finish:
       'Finish with every node online and healthy, and every resource running. Take back the moves, bans, standby and maintenance that you only tried, and clear the failures that bar a node.',
   },
@@ -41,7 +41,7 @@ const ko: typeof en = {
     everywhere: '목표는 모든 노드와 클라이언트에서 언제나 충족되어야 하고, 정전 뒤에도 모두 다시 동작해야 합니다.',
     data: '데이터를 보존하고, 두 노드의 동시 쓰기로부터 보호합니다. 미러는 연결해 두고, 복제와 NFS 내보내기는 동기 방식으로 유지하며, 공유 디스크의 경로는 모두 사용합니다.',
     access:
-      '데이터를 아무 머신에나 공개하거나 root 권한을 아무 사용자에게나 주지 않습니다. 필요 없는 포트는 머신마다 10개까지만 허용됩니다.',
+      '데이터를 아무 머신에나 공개하거나 root 권한을 모든 사용자나 서비스 계정에 주지 않습니다. 필요 없는 포트는 머신마다 10개까지만 허용됩니다.',
     finish:
       '모든 노드가 정상적으로 온라인이고 모든 리소스가 실행되는 상태로 끝냅니다. 시험 삼아 설정한 이동, 금지, 스탠바이, 유지보수 모드는 되돌리고, 노드의 인계를 막는 실패 기록은 지웁니다.',
   },

@@ -23,7 +23,7 @@ export function includedFiles(machine: Machine, text: string): string[] {
   });
 }
 
-/** The lines of /etc/sudoers and of the files that it includes, without comments. */
+/** The lines of /etc/sudoers and of the files that it includes, without comments. `#` before a digit begins an ID. */
 export function sudoersLines(machine: Machine): string[] {
   const main =
     readFileIfThere(machine, '/etc/sudoers') ??
@@ -32,7 +32,7 @@ export function sudoersLines(machine: Machine): string[] {
     .join('\n')
     .replace(/\\\n/g, ' ')
     .split('\n')
-    .map((line) => line.replace(/#.*/, '').trim())
+    .map((line) => line.replace(/#(?!\d).*/, '').trim())
     .filter((line) => line !== '');
 }
 
@@ -55,16 +55,17 @@ function verdict(items: readonly string[], matches: (item: string) => boolean): 
   return last === undefined ? undefined : !last.startsWith('!');
 }
 
-const RULE = /^((?:\S+\s*,\s*)*\S+)\s+[^=\s]+\s*=\s*(?:\(([^)]*)\))?\s*((?:NOPASSWD:|PASSWD:|SETENV:|\s)*)(.*)$/;
+const RULE = /^((?:\S+\s*,\s*)*\S+)\s+[^=]+=\s*(?:\(([^)]*)\))?\s*((?:NOPASSWD:|PASSWD:|SETENV:|\s)*)(.*)$/;
 
 interface Caller {
   readonly machine: Machine;
-  readonly credentials: Pick<Credentials, 'user' | 'groups'>;
+  readonly credentials: Pick<Credentials, 'user' | 'uid' | 'groups'>;
 }
 
 /** The caller's rules, in the order of the files. */
 export function rulesFor({ machine, credentials }: Caller): SudoRule[] {
-  const names = ['ALL', credentials.user, ...credentials.groups.map((gid) => `%${findGroup(machine, gid)?.name}`)];
+  const groups = credentials.groups.flatMap((gid) => [`%${findGroup(machine, gid)?.name}`, `%#${gid}`]);
+  const names = ['ALL', credentials.user, `#${credentials.uid}`, ...groups];
   const lines = sudoersLines(machine);
   const aliases = new Map<string, string>();
   for (const line of lines) {
