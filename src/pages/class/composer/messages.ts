@@ -21,6 +21,7 @@ const en = {
   assigned: {
     served: (lab: string) => `“${lab}” is in your course.`,
     local: (lab: string) => `“${lab}” is in your course. Send your students the course’s new link, which is below.`,
+    passed: 'The lab has gone to the tab that has your class. Close this tab, and continue there.',
     needsLink:
       'The lab isn’t assigned yet. Open the instructor’s link that the class server printed, in this tab or another.',
   },
@@ -84,6 +85,7 @@ const ko: typeof en = {
   assigned: {
     served: (lab) => `“${lab}” 실습을 과정에 넣었습니다.`,
     local: (lab) => `“${lab}” 실습을 과정에 넣었습니다. 아래에 있는 과정의 새 링크를 학생에게 보내십시오.`,
+    passed: '수업이 열려 있는 탭으로 실습을 보냈습니다. 이 탭을 닫고 그 탭에서 계속하십시오.',
     needsLink: '실습이 아직 배정되지 않았습니다. 수업 서버가 출력한 강사용 링크를 이 탭이나 다른 탭에서 여십시오.',
   },
   untitled: '내 과정',

@@ -1,4 +1,4 @@
-import { render, screen } from '@testing-library/react';
+import { render, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { StrictMode } from 'react';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
@@ -7,6 +7,7 @@ import type { LabFiles } from '../../../lab/format/files';
 import { labRevision } from '../../../lab/format/revision';
 import { assignedLab, assignToClass } from '../../shared/state/assigned-lab';
 import { labsOf } from '../composer/lab-identity';
+import { passLab, receiveLabs } from '../live/passed-lab';
 import { AssignedLab } from './AssignedLab';
 import { storeCourse, storedCourse } from './course';
 import { storedEntries, useHasEntries } from './entry-store';
@@ -84,13 +85,40 @@ test('it waits for the course that the server has', async () => {
   expect(labs()).toEqual(['mine Mine']);
 });
 
-test('on a class server, it waits for the instructor’s link, and stays out of the browser’s own class', async () => {
+function markClassServer(): void {
   const marker = Object.assign(document.createElement('meta'), { name: CLASS_SERVER_META });
   document.head.append(marker);
   onTestFinished(() => marker.remove());
+}
+
+test('on a class server, it waits for the instructor’s link, and stays out of the browser’s own class', async () => {
+  markClassServer();
   await assign(labFiles('Mine', '/a'));
 
   expect(screen.getByRole('alert')).toHaveTextContent('isn’t assigned yet');
   expect(labs()).toEqual([]);
   expect(assignedLab()).not.toBeNull();
+});
+
+test('it is passed to the tab of its own class, and not to one at another path', async () => {
+  markClassServer();
+  const [other, own] = [vi.fn(() => true), vi.fn(() => true)];
+  history.replaceState(null, '', '/other/class.html');
+  onTestFinished(receiveLabs(other));
+  history.replaceState(null, '', '/class.html');
+  onTestFinished(receiveLabs(own));
+  await assign(labFiles('Mine', '/a'));
+
+  expect(await screen.findByText(/has gone to the tab/)).toBeVisible();
+  expect(own).toHaveBeenCalled();
+  expect(other).not.toHaveBeenCalled();
+  expect(labs()).toEqual([]);
+});
+
+test('a tab that shows the course already takes a lab that is passed to it', async () => {
+  await assign(labFiles('Mine', '/a'));
+  onTestFinished(receiveLabs(() => true));
+  onTestFinished(passLab(labFiles('Mine', '/b'), () => {}));
+
+  await waitFor(() => expect(JSON.stringify(storedCourse()?.files)).toContain('/b'));
 });

@@ -10,7 +10,7 @@ import { findSimilarLab, hasSameTitle, labsOf } from '../composer/lab-identity';
 import { composerMessages } from '../composer/messages';
 import { SimilarLabDialog } from '../composer/SimilarLabDialog';
 import type { Propose } from '../composer/use-draft';
-import { borrowSecret } from '../live/lent-secret';
+import { passLab, usePassedLabs } from '../live/passed-lab';
 import { SECRET } from '../live/secret';
 import { showFailure } from '../state';
 import { courseWithLab, storedCourse } from './course';
@@ -36,7 +36,10 @@ function reporting(work: () => void): void {
 export function AssignedLab({ propose }: { propose: Propose }) {
   const t = useMessages(composerMessages).assigned;
   const translate = useTranslate();
-  const [needsSecret] = useState(() => !SECRET && isOnClassServer() && assignedLab() !== null);
+  // Without the secret, this tab can't reach the class server's course.
+  const [toPass] = useState(() => (!SECRET && isOnClassServer() ? assignedLab() : null));
+  const [isPassed, setPassed] = useState(false);
+  const passedLabs = usePassedLabs();
   const hasEntries = useHasEntries();
   const [question, setQuestion] = useState<Question | null>(null);
   const [added, setAdded] = useState<Lab | null>(null);
@@ -61,12 +64,21 @@ export function AssignedLab({ propose }: { propose: Propose }) {
   });
 
   useEffect(() => {
-    if (needsSecret) return borrowSecret();
-    // Until the server has answered, this browser's copy of the course may be old.
-    if (hasEntries) reporting(take);
-  }, [needsSecret, hasEntries]);
+    if (!toPass) return;
 
-  if (needsSecret) return <Banner isWarning>{t.needsLink}</Banner>;
+    return passLab(toPass, () => {
+      forgetAssignedLab();
+      setPassed(true);
+    });
+  }, [toPass]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each passed lab is another to take
+  useEffect(() => {
+    // Until the server has answered, this browser's copy of the course may be old.
+    if (hasEntries && !toPass) reporting(take);
+  }, [toPass, hasEntries, passedLabs]);
+
+  if (toPass) return <Banner isWarning={!isPassed}>{isPassed ? t.passed : t.needsLink}</Banner>;
   if (question)
     return <SimilarLabDialog {...question} add={(id) => add(question.lab, id)} close={() => setQuestion(null)} />;
   return (

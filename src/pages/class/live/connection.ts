@@ -30,7 +30,7 @@ import { changeRecords, useRecords } from '../gradebook/records';
 import { allRows } from '../gradebook/tables';
 import { showFailure, showStoredRows } from '../state';
 import { dropWithdrawnRows, shareAddedResults } from './added-results';
-import { lendSecret } from './lent-secret';
+import { receiveLabs } from './passed-lab';
 import { FROM_SERVER, isFromServer, SECRET } from './secret';
 
 interface Connection {
@@ -56,7 +56,7 @@ let viewedAt = 0;
 export function connect(): void {
   useServerGrades.subscribe(showStoredRows);
   useConnection.subscribe(({ view, problem }) => useServerGrades.setState(!problem && !view?.isStorageFailing));
-  lendSecret(() => viewedAt > 0 && !useConnection.getState().problem);
+  receiveLabs(() => viewedAt > 0 && !useConnection.getState().problem);
   gradeInBackground();
   void repeat('problem', async () => {
     useConnection.setState({ view: await server.view() });

@@ -6,9 +6,11 @@ import type { LabFiles } from '../../../lab/format/files';
 
 const KEY = 'quorate.assigned-lab';
 
+export const keepAssignedLab = (files: LabFiles): void => sessionStorage.setItem(KEY, JSON.stringify(files));
+
 /** Rejects if the browser refuses to store the lab. */
 export async function assignToClass(files: LabFiles): Promise<void> {
-  sessionStorage.setItem(KEY, JSON.stringify(files));
+  keepAssignedLab(files);
   open('class.html#course');
   forgetAssignedLab();
 }
