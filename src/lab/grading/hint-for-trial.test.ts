@@ -92,3 +92,19 @@ test('a trial without a hint is only a warning', async () => {
 
   expect([holds, warnings.map(({ detail }) => detail)]).toEqual([true, ['exam.loss: trial loss has no hint']]);
 });
+
+test('a weakness that brings its own advice needs no hint, although others have one', async () => {
+  const hints = hint('loss', NO_COPY, 'cp /a /copy') + hint('weaknesses', "file('node1', '/junk') != ''", 'rm /junk');
+  const files = filesWith(hints);
+  const { holds, findings } = await checkLab(
+    {
+      ...files,
+      'lab.yaml': files['lab.yaml'].replace('tolerated: all', ''),
+      'wrong/open.sh': `${files['solution.sh']}node1# chmod 644 /etc/shadow\n`,
+    },
+    { only: ['hints'], find: () => Promise.reject(new Error('no other lab')) },
+  );
+
+  expect(findings.filter((finding) => !finding.holds)).toEqual([]);
+  expect(holds).toBe(true);
+});

@@ -5,6 +5,7 @@ import type { Lab, Trial } from '../format/model';
 import { afterTyping } from '../grading/advice';
 import { trialAdvice } from '../grading/hint-for-trial';
 import { runTrial } from '../grading/trial';
+import { firstWeaknesses } from '../grading/weaknesses';
 import { HINTS_MAX, type Way } from './follow-hints';
 import { failedTrial } from './play';
 
@@ -29,6 +30,12 @@ async function followSteps(lab: Lab, start: World, id: string) {
   }
 }
 
+/** Where no hint of the author's has a step, a card gives the weakness's own advice. */
+async function bringsAdvice({ weaknesses }: Trial, world: World): Promise<boolean> {
+  const [weakness] = weaknesses ? await firstWeaknesses(world)(weaknesses) : [];
+  return weakness?.advice !== undefined;
+}
+
 /** `end` meets the required goals. After each trial's hints, the test is run again. */
 export async function followTrialHints(lab: Lab, end: World, solved?: World): Promise<TrialWay> {
   const trialOf = (id: string) => lab.exam.find((trial) => trial.id === id) as Trial;
@@ -47,6 +54,8 @@ export async function followTrialHints(lab: Lab, end: World, solved?: World): Pr
     trials.push(id);
     const steps = await followSteps(lab, world, id);
     if (steps.typed === 0 && steps.last?.onlyLooks) return { typed, trials, stuck: null, endsInLook: true };
+    if (steps.typed === 0 && !steps.last && (await bringsAdvice(trialOf(id), world)))
+      return { typed, trials: trials.slice(0, -1), stuck: null };
     if (steps.typed === 0) {
       const ladder = steps.last?.ladder;
       const stuck = ladder
