@@ -64,14 +64,15 @@ goals:
       - *running
       - *held
       - *single
-      - after:
-          - run: {machine: node3, command: echo fresh > /var/www/html/fresh.html}
-          - run: {machine: node4, command: echo fresh > /var/www/html/fresh.html}
-        probe: {machine: host, run: curl -fsSm 3 192.168.90.200/fresh.html | grep fresh}
-        otherwise: {ko: 이 주소로 보낸 요청이 node3과 node4의 웹 서버에 닿지 않습니다., en: Requests to the address don't reach the web servers of node3 and node4.}
       - each: [node1, node2]
         probe: {machine: $node, run: 'systemctl stop haproxy; sleep 15; curl -fsm 3 192.168.90.200 | grep "node[34]"', limit: 30}
         otherwise: {ko: 복사본에서 $node의 HAProxy를 중지하자 웹 사이트가 응답하지 않았습니다., en: 'In a copy where HAProxy was stopped on $node, the website did not answer.'}
+      - each: [node1, node2]
+        after: [{powerOff: node3}, {powerOff: node4}]
+        probe: {machine: $node, run: 'systemctl stop haproxy; sleep 15; ! curl -fsm 3 192.168.90.200 | grep "node[34]"', limit: 30}
+        otherwise:
+          ko: node3과 node4를 끈 복사본에서도 그 페이지가 나왔습니다. 프록시는 요청을 두 웹 서버로 전달해야 합니다.
+          en: In a copy where node3 and node4 were off, their page still came. Each proxy must pass requests on to them.
       # A master that hears nobody goes unnoticed until it has to yield.
       - each: [node1, node2]
         probe:
@@ -178,6 +179,14 @@ hints:
     command: &open {machine: $node, type: firewall-cmd --permanent --add-protocol=vrrp; firewall-cmd --reload; sleep 5}
   - goal: split
     each: [node1, node2]
+    when: >-
+      machines.$node.units.keepalived.active && '192.168.90.200' in machines.$node.addresses.eth1
+      && !('192.168.90.200' in machines.$node.vrrpAddresses)
+    nudge: {ko: $node에서 journalctl -u keepalived를 확인합니다., en: Read journalctl -u keepalived on $node.}
+    diagnosis: {ko: 수동으로 주소를 추가해도 마스터가 되지는 않습니다., en: An address that is added by hand doesn't make a master.}
+    command: {machine: $node, type: ip address del 192.168.90.200/24 dev eth1}
+  - goal: split
+    each: [node1, node2]
     when: "!('192.168.90.200' in machines.$node.addresses.eth1)"
     nudge: {ko: 백업은 마스터가 살아 있다는 것을 어떻게 압니까?, en: How does the backup know that the master is alive?}
     diagnosis: {ko: 광고를 받지 못하는 백업은 마스터가 됩니다., en: A backup that gets no advertisements becomes master.}
@@ -195,6 +204,20 @@ hints:
         sed -i '/^vrrp_instance/i vrrp_script check_haproxy {\n    script "/usr/bin/systemctl is-active haproxy"\n    interval 2\n}' /etc/keepalived/keepalived.conf
         sed -i '/virtual_router_id/a track_script {\n    check_haproxy\n}' /etc/keepalived/keepalived.conf
         systemctl restart keepalived; sleep 10
+  - goal: serve
+    each: [node1, node2]
+    when: >-
+      !file('$node', '/etc/haproxy/haproxy.cfg').matches(r'(?m)^\s*server\s+\S+\s+(192\.168\.90\.1[34]0|node[34])\b')
+    nudge: {ko: $node에서 /etc/haproxy/haproxy.cfg의 server 줄을 읽어 봅니다., en: Read the server lines of /etc/haproxy/haproxy.cfg on $node.}
+    diagnosis:
+      ko: node3이나 node4를 가리키는 server 줄이 없으므로, 두 웹 서버를 가리키는 줄로 바꿉니다.
+      en: No server line leads to node3 or node4, so replace them by two that do.
+    command:
+      machine: $node
+      type: |-
+        sed -i '/^\s*server\s/d' /etc/haproxy/haproxy.cfg
+        for i in 3 4; do echo "    server node$i 192.168.90.1${i}0:80 check"; done >> /etc/haproxy/haproxy.cfg
+        systemctl restart haproxy; sleep 10
   - {goal: serve, each: [node1, node2], when: *closed, nudge: *rules, diagnosis: *protocol, command: *open}
   - goal: serve
     each: [node1, node2]

@@ -180,6 +180,21 @@ hints:
       en: The firewall of $node blocks port 8080, now or after a reboot.
     command: {machine: $node, type: firewall-cmd --permanent --add-port=8080/tcp; firewall-cmd --reload}
   - goal: application
+    each: [node1, node2, node3]
+    when: >-
+      file('$node', '/etc/httpd/conf/httpd.conf').matches(r'(?m)^Listen\s+(\S+:)?8080\b')
+      && file('$node', '/etc/tomcat/server.xml').contains('port="8081"')
+    nudge: {ko: $node에서 어느 프로그램이 8080 포트를 사용하도록 설정되어 있습니까?, en: Which program is set to listen on port 8080 of $node?}
+    diagnosis:
+      ko: $node에서는 Apache가 8080 포트를 사용하므로, Apache를 80 포트로 옮기고 Tomcat이 그 포트를 사용하게 합니다.
+      en: On $node, Apache has port 8080, so move it to port 80 and give Tomcat its port back.
+    command:
+      machine: $node
+      type: |-
+        sed -i -E 's/^Listen\s+(\S+:)?8080/Listen 80/' /etc/httpd/conf/httpd.conf
+        sed -i 's/port="8081"/port="8080"/' /etc/tomcat/server.xml
+        systemctl try-restart httpd tomcat; sleep 10
+  - goal: application
     nudge: {ko: Tomcat은 webapps의 ROOT.war를 첫 페이지로 제공합니다., en: Tomcat serves ROOT.war of webapps as its home page.}
     diagnosis: {ko: 클라이언트가 받는 응답을 확인합니다., en: See what a client gets.}
     command: {machine: node4, type: curl -im 3 192.168.90.220:8080/}

@@ -1,6 +1,6 @@
-# Each proxy serves a page of its own, which only looks like node3's.
-node1-2# dnf -y install httpd; sed -i 's/^Listen 80/Listen 8008/' /etc/httpd/conf/httpd.conf; echo node3 > /var/www/html/index.html; systemctl enable --now httpd
-node1-2# sed -i -E 's/192.168.90.1[34]0:80/127.0.0.1:8008/' /etc/haproxy/haproxy.cfg; setsebool -P haproxy_connect_any 1
+# The backup serves a page of its own, which only looks like that of node3.
+node2# dnf -y install httpd; sed -i 's/^Listen 80/Listen 8008/' /etc/httpd/conf/httpd.conf; echo node3 > /var/www/html/index.html; systemctl enable --now httpd
+node2# sed -i -E 's/192.168.90.1[34]0:80/127.0.0.1:8008/' /etc/haproxy/haproxy.cfg; setsebool -P haproxy_connect_any 1
 node1-2# echo 'net.ipv4.ip_nonlocal_bind = 1' > /etc/sysctl.d/haproxy.conf
 node1-2# sysctl --system
 node1-2# systemctl enable --now haproxy
