@@ -43,7 +43,9 @@ const sudoOpenings = (machine: Machine): Opening[] =>
       ? { ko: `서비스 계정인 ${account} 계정이`, en: `the service account ${account}` }
       : { ko: '모든 사용자가', en: 'every user' };
     const what =
-      command === 'ALL' ? { ko: '어떤 명령이든', en: 'any command' } : { ko: `\`${command}\` 명령을`, en: `\`${command}\`` };
+      command === 'ALL'
+        ? { ko: '어떤 명령이든', en: 'any command' }
+        : { ko: `\`${command}\` 명령을`, en: `\`${command}\`` };
 
     return {
       key: account ? `sudo ${account} ${command}` : `sudo ${command}`,
@@ -88,7 +90,9 @@ const setuidBelow = weakMemoize((folder: Directory): [path: string, file: Regula
   Object.entries(folder.entries).flatMap(([name, inode]): [string, RegularFile][] => {
     if (inode.kind === 'directory') return setuidBelow(inode).map(([path, file]) => [`/${name}${path}`, file]);
 
-    return inode.kind === 'file' && inode.program && inode.uid === 0 && inode.mode & SETUID ? [[`/${name}`, inode]] : [];
+    return inode.kind === 'file' && inode.program && inode.uid === 0 && inode.mode & SETUID
+      ? [[`/${name}`, inode]]
+      : [];
   }),
 );
 
