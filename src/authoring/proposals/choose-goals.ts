@@ -1,17 +1,17 @@
 import { weakMemoize } from '../../kernel/memoize';
 import { weaknessesLeft } from '../../lab/grading/weaknesses';
-import { changedEffect, newWeakness } from '../../lab/prover/mutants/effects';
-import { harmfulEdits } from '../../lab/prover/mutants/harms';
-import { droppedOptions } from '../../lab/prover/mutants/options';
-import { commandOmissions, stepOmission } from '../../lab/prover/omissions/omission';
+import { newWeakness } from '../../lab/prover/mutants/effects';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
+import { type Attempt, attemptOf, gradedWorlds, type Solution, someOf, standingAt } from '../chooser/attempt';
+import { type NearMiss, nearMissesOf, tryNearMisses } from '../chooser/near-misses';
+import { meets } from '../chooser/observer';
+import type { RightAttempts } from '../chooser/right-attempts';
+import { type Candidate, firstDemanded, type Sides, sifted, verdictOn } from '../chooser/sift';
 import { accessEffects } from './access-effects';
-import { type Attempt, attemptOf, gradedWorlds, someOf } from './attempt';
 import { balancerEffects } from './balancer-effects';
 import { clusterEffects } from './cluster-effects';
-import { withoutEachStatement } from './crm-session';
 import { dataEffects } from './data-effects';
 import { databaseEffects } from './database-effects';
 import type { Context, Effect, GoalKind, Rank } from './effect';
@@ -21,8 +21,6 @@ import { firewallEffects } from './firewall-effects';
 import { type ChosenGoal, goalOf } from './goal-of';
 import { machineEffects } from './machine-effects';
 import { mountEffects } from './mount-effects';
-import { keyOf, Observer } from './observer';
-import type { RightAttempts } from './right-attempts';
 import { serviceEffects } from './service-effects';
 import { siteEffects } from './site-effects';
 import { spareDiskEffects } from './spare-disks';
@@ -58,6 +56,18 @@ interface Choice {
   readonly kind: GoalKind;
 }
 
+const keyOf = ({ seen }: Effect): string => JSON.stringify(seen);
+
+const shows = (attempt: Attempt, effect: Effect, kind: GoalKind): Promise<boolean> =>
+  someOf(gradedWorlds(attempt, kind === 'latched'), (world) => meets(world, goalOf([effect])));
+
+const candidateOf = (effect: Effect, kind: GoalKind = 'plain'): Candidate<Attempt> & { effect: Effect } => ({
+  effect,
+  text: effect.text(effect.subject),
+  demanded: 'if-changed',
+  isMetBy: (attempt) => shows(attempt, effect, kind),
+});
+
 function without(effects: readonly Effect[], others: readonly Effect[]): Effect[] {
   const keys = new Set(others.map(keyOf));
   return effects.filter((effect) => !keys.has(keyOf(effect)));
@@ -71,15 +81,13 @@ const absenceOf = ({ opposite, ...effect }: Effect): Effect[] =>
  * that does, or else the state that the step leaves.
  */
 export class GoalChooser {
-  readonly #observer = new Observer();
   readonly #choices: Choice[] = [];
   readonly #omissions: (Omitted & { readonly noticedBy?: Choice })[] = [];
   readonly #effectsIn: (world: World) => Effect[];
 
   constructor(
     readonly context: Omit<Context, 'world'>,
-    readonly steps: readonly ScriptStep[],
-    readonly solved: Attempt,
+    readonly solved: Solution,
     readonly state: StateChooser,
     readonly right: RightAttempts,
   ) {
@@ -90,27 +98,21 @@ export class GoalChooser {
   async choose(
     onAttempt: (done: number, of: number) => void,
   ): Promise<{ goals: ChosenGoal[]; unnoticed: ScriptStep[] }> {
-    const edits = harmfulEdits(this.steps);
-    const drops = droppedOptions(this.steps).filter(({ change }) => !HAS_SAFE_DEFAULT.test(change));
-    const attempts = this.steps.length + edits.length + drops.length;
-    onAttempt(0, attempts);
+    const misses = nearMissesOf(this.solved).filter(
+      ({ kind, change = '' }) => kind !== 'option' || !HAS_SAFE_DEFAULT.test(change),
+    );
+    onAttempt(0, misses.length);
     await this.state.demandGiven();
     await this.#choosePurposes();
-    const unnoticed: ScriptStep[] = [];
-    const { states } = this.solved;
-    for (const at of this.steps.keys()) {
-      onAttempt(at, attempts);
-      unnoticed.push(...(await this.#coverOmissions(at)));
-    }
-    for (const [index, { at, steps }] of edits.entries()) {
-      onAttempt(this.steps.length + index, attempts);
-      await this.#cover(await attemptOf(states.slice(0, at + 1), steps), at);
-    }
-    for (const [index, { at, steps }] of drops.entries()) {
-      onAttempt(attempts - drops.length + index, attempts);
-      const dropped = await attemptOf(states.slice(0, at + 1), steps);
-      if (await this.#passesThoughWeaker(dropped)) await this.#cover(dropped, at);
-    }
+
+    const passing = await tryNearMisses(this.solved, misses, {
+      isWorthTrying: async ({ excuse }, done) => {
+        onAttempt(done, misses.length);
+        return !(await excuse?.());
+      },
+      notices: (attempt, miss) => this.#notices(attempt, miss),
+    });
+    const unnoticed = passing.flatMap(({ omitted }) => omitted ?? []);
 
     const goals: ChosenGoal[] = [];
     for (const choice of this.#choices) goals.push(await this.#finished(choice));
@@ -118,36 +120,22 @@ export class GoalChooser {
     return { goals: goals.sort((one, other) => one.step - other.step || 0), unnoticed };
   }
 
-  /** Sees to it that a goal needs the step `at`, and each command that it chains or types into crm. Returns what none can need. */
-  async #coverOmissions(at: number): Promise<ScriptStep[]> {
-    const { states } = this.solved;
-    const cover = async (rest: readonly ScriptStep[]) => {
-      const attempt = await attemptOf(states.slice(0, at + 1), rest);
-      const isCovered = await this.#cover(attempt, at);
-      this.#omissions.push({ at, attempt, noticedBy: await this.#firstMissed(attempt) });
-      return isCovered;
-    };
+  #sides(other: Attempt, solution: Attempt = this.solved): Sides<Attempt> {
+    return { solution, other, allows: this.right.allows };
+  }
 
-    const whole = stepOmission(this.steps, at, states);
-    if (await whole.excuse()) return [];
-    if (!(await cover(whole.rest))) return [whole.omitted];
-
-    const unnoticed: ScriptStep[] = [];
-    for (const { omitted, rest, excuse } of commandOmissions(this.steps, at, states))
-      if (!(await excuse()) && !(await cover(rest))) unnoticed.push(omitted);
-
-    for (const command of withoutEachStatement(whole.omitted.command))
-      await cover([{ ...whole.omitted, command }, ...whole.rest]);
-
-    return unnoticed;
+  async #notices(attempt: Attempt, { kind, at, change }: NearMiss): Promise<boolean> {
+    const isNoticed = (kind === 'option' && !(await this.#passesThoughWeaker(attempt))) || (await this.#cover(attempt, at));
+    if (!change) this.#omissions.push({ at, attempt, noticedBy: await this.#firstMissed(attempt) });
+    return isNoticed;
   }
 
   /** Sees to it that a goal notices an attempt, which differs in the step `at`. False if none can. */
   async #cover(attempt: Attempt, at: number): Promise<boolean> {
     // A later step may undo this one, whose effect may need the wait that follows it.
-    const moment = this.solved.states[this.steps[at + 1]?.machine === 'wait' ? at + 2 : at + 1] as World;
+    const moment = this.solved.states[this.solved.steps[at + 1]?.machine === 'wait' ? at + 2 : at + 1] as World;
     return (
-      (await this.#isNoticed(attempt)) ||
+      (await this.#firstMissed(attempt)) !== undefined ||
       (await this.#chooseFailover(attempt, at, moment)) ||
       (!this.state.notices(attempt) && (await this.#chooseAgainst(attempt, at, moment, ['purpose', 'behaviour']))) ||
       (await this.state.demandAgainst(attempt, at, moment)) ||
@@ -158,24 +146,24 @@ export class GoalChooser {
   /** What the prover objects to: the stress test finds a new weakness, and neither a goal nor the exam does. */
   async #passesThoughWeaker(attempt: Attempt): Promise<boolean> {
     const { end } = this.solved;
-    if (changedEffect(end, attempt.end) === undefined) return false;
-    if (this.state.notices(attempt) || (await this.#isNoticed(attempt))) return false;
+    if (this.state.notices(attempt) || (await this.#firstMissed(attempt))) return false;
     return (await newWeakness(end, attempt.end)) !== undefined && (await weaknessesLeft(end, attempt.end)).length === 0;
   }
 
   /** For a step that only sends a service to another node, its arrival is the goal. */
   async #chooseFailover(attempt: Attempt, at: number, moment: World): Promise<boolean> {
-    if (!triesFailover(this.steps[at]?.command ?? '') || this.state.lacksSetting(attempt)) return false;
+    if (!triesFailover(this.solved.steps[at]?.command ?? '') || this.state.lacksSetting(attempt)) return false;
 
-    for (const effect of failoverEffects({ ...this.context, world: moment })) {
-      const sees = (world: World) => this.#observer.sees(effect, world);
-      if (!(await sees(moment)) || (await someOf([...attempt.states, attempt.end], sees))) continue;
-      if (!(await this.#isAllowed(effect, 'latched'))) continue;
+    return this.#latchFirst([...failoverEffects({ ...this.context, world: moment })], attempt, moment);
+  }
 
-      this.#choices.push({ effects: [effect], kind: 'latched' });
-      return true;
-    }
-    return false;
+  /** Adds a goal for the first effect that the solution has at `moment`, and an attempt never has. */
+  async #latchFirst(effects: readonly Effect[], attempt: Attempt, moment: World): Promise<boolean> {
+    const candidates = effects.map((effect) => candidateOf(effect, 'latched'));
+    const found = await firstDemanded(candidates, this.#sides(attempt, standingAt(moment)));
+
+    if (found) this.#choices.push({ effects: [found.effect], kind: 'latched' });
+    return found !== undefined;
   }
 
   async #choosePurposes(): Promise<void> {
@@ -194,11 +182,10 @@ export class GoalChooser {
         if ([...seen.plain, ...seen.guard].some(({ subject }) => subject === effect.subject)) continue;
         // A check of behaviour may read the same in both worlds, and pass in only one.
         if (!(fresh.has(effect) || effect.mustLast || 'check' in effect.seen)) continue;
-        if (!(await this.#observer.sees(effect, end))) continue;
 
-        const kind = (await this.#observer.sees(effect, start)) ? 'guard' : 'plain';
-        const isWanted = kind === 'plain' || effect.mustLast;
-        if (!isWanted || (await this.#isAllowed(effect, kind))) seen[kind].push(effect);
+        const demanded = effect.mustLast ? 'always' : 'if-changed';
+        const verdict = await verdictOn({ ...candidateOf(effect), demanded }, this.#sides(standingAt(start)));
+        if (verdict) seen[verdict.differs ? 'plain' : 'guard'].push(effect);
       }
       const kind = seen.plain.length > 0 ? 'plain' : 'guard';
       const [first, ...rest] = kind === 'plain' ? seen.plain : seen.guard.filter(({ mustLast }) => mustLast);
@@ -206,47 +193,28 @@ export class GoalChooser {
     }
   }
 
-  async #isNoticed(attempt: Attempt): Promise<boolean> {
-    return (await this.#firstMissed(attempt)) !== undefined;
-  }
-
   async #firstMissed(attempt: Attempt): Promise<Choice | undefined> {
     for (const choice of this.#choices)
-      for (const effect of choice.effects) if (!(await this.#shows(attempt, effect, choice.kind))) return choice;
+      for (const effect of choice.effects) if (!(await shows(attempt, effect, choice.kind))) return choice;
     return undefined;
-  }
-
-  #shows(attempt: Attempt, effect: Effect, kind: GoalKind): Promise<boolean> {
-    return someOf(gradedWorlds(attempt, kind === 'latched'), (world) => this.#observer.sees(effect, world));
-  }
-
-  #isAllowed(effect: Effect, kind: GoalKind): Promise<boolean> {
-    return this.right.allow(effect.text(effect.subject), (attempt) => this.#shows(attempt, effect, kind));
   }
 
   /** Adds a goal for the first effect of some ranks that the solution has and an attempt doesn't. False if there is none. */
   async #chooseAgainst(attempt: Attempt, at: number, moment: World, ranks: readonly Rank[]): Promise<boolean> {
-    const { states, end } = this.solved;
-    const sees = (effect: Effect, world: World) => this.#observer.sees(effect, world);
+    const { steps, states, end } = this.solved;
     const lasting = this.#effectsIn(end);
     const behaviours = lasting.filter(({ seen, rank }) => 'check' in seen && rank !== 'trace');
-    const passing = new Set(without(this.#changes(states[at] as World, moment), lasting).filter(canLatch));
-    const step = this.steps[at] as ScriptStep;
-    const candidates = [...this.#changes(attempt.end, end), ...behaviours, ...passing, ...stepEffects(step)].filter(
-      ({ causedBy }) => causedBy?.test(step.command) ?? true,
-    );
+    const passing = without(this.#changes(states[at] as World, moment), lasting).filter(canLatch);
+    const step = steps[at] as ScriptStep;
+    const final = [...this.#changes(attempt.end, end), ...behaviours, ...stepEffects(step)];
 
-    for (const effect of ranks.flatMap((rank) => candidates.filter((each) => each.rank === rank))) {
-      if (passing.has(effect)) {
-        if (!(await sees(effect, moment)) || (await someOf(attempt.states, (world) => sees(effect, world)))) continue;
-        if (!(await this.#isAllowed(effect, 'latched'))) continue;
-        this.#choices.push({ effects: [effect], kind: 'latched' });
-      } else {
-        if (!(await sees(effect, end)) || (await sees(effect, attempt.end))) continue;
-        if (!(await this.#isAllowed(effect, 'plain'))) continue;
-        await this.#add(effect);
-      }
-      return true;
+    for (const rank of ranks) {
+      const fits = (effect: Effect) => effect.rank === rank && (effect.causedBy?.test(step.command) ?? true);
+      const candidates = final.filter(fits).map((effect) => candidateOf(effect));
+      const found = await firstDemanded(candidates, this.#sides(attempt));
+
+      if (found) await this.#add(found.effect);
+      if (found || (await this.#latchFirst(passing.filter(fits), attempt, moment))) return true;
     }
     return false;
   }
@@ -259,18 +227,15 @@ export class GoalChooser {
 
   /** What the solution does alike on several machines is demanded on all of them. */
   async #add(effect: Effect): Promise<void> {
-    const isThere = (each: Effect) => this.#observer.sees(each, this.context.start);
-    const kind = (await isThere(effect)) ? 'guard' : 'plain';
-    const effects: Effect[] = [];
-    for (const each of kind === 'plain' ? this.#changes(this.context.start, this.solved.end) : [])
-      if (each.name === effect.name && each.rank === effect.rank && !effects.some((it) => keyOf(it) === keyOf(each)))
-        if (
-          (await this.#observer.sees(each, this.solved.end)) &&
-          !(await isThere(each)) &&
-          (await this.#isAllowed(each, kind))
-        )
-          effects.push(each);
-    const [first = effect, ...rest] = effects;
+    const { start } = this.context;
+    const kind = (await shows(standingAt(start), effect, 'plain')) ? 'guard' : 'plain';
+    const changes = kind === 'plain' ? this.#changes(start, this.solved.end) : [];
+    const alike = changes.filter(({ name, rank }) => name === effect.name && rank === effect.rank);
+
+    const candidates = [...Map.groupBy(alike, keyOf).values()].map(([each]) => candidateOf(each));
+    const kept = await sifted(candidates, this.#sides(standingAt(start)));
+    const [first = effect, ...rest] = kept.flatMap((each) => (each.differs ? each.effect : []));
+
     const sameName = this.#choices.find((choice) => choice.kind === kind && choice.effects[0].name === effect.name);
     if (sameName && !sameName.effects.some(({ subject }) => subject === effect.subject)) sameName.effects.push(effect);
     else this.#choices.push({ effects: [first, ...rest], kind });
@@ -282,13 +247,13 @@ export class GoalChooser {
     const { name } = effects[0];
     const goal = { ...goalOf(effects, usesCrm(this.context.typed)), ...(kind !== 'plain' && { [kind]: true }) };
     if (kind === 'latched') goal.text = joined({ ...goal.text, ko: goal.text.ko.replace(/\.?$/, '.') }, ONLY_ONCE);
-    if (kind === 'guard') return { name, goal, needs, step: this.steps.length };
+    if (kind === 'guard') return { name, goal, needs, step: this.solved.steps.length };
     // An effect that needs a moment belongs to the step that began it.
     const isThere = async (at: number) => {
-      const { end } = await attemptOf([this.solved.states[at + 1] as World], []);
-      return !(await someOf(effects, async (effect) => !(await this.#observer.sees(effect, end))));
+      const later = await attemptOf([this.solved.states[at + 1] as World], []);
+      return !(await someOf(effects, async (effect) => !(await shows(later, effect, 'plain'))));
     };
-    let [from, to] = [0, this.steps.length - 1];
+    let [from, to] = [0, this.solved.steps.length - 1];
     while (from < to) {
       const at = kind === 'latched' ? from : Math.floor((from + to) / 2);
       if (await isThere(at)) to = at;

@@ -1,15 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Fault } from '../../faults/fault';
 import { startWorld } from '../../lab/worlds/worlds';
 import { blankLab } from '../blank';
 import { runStep } from '../run-step';
 import { proposeForText } from './fault-promises';
-import { promisedFault } from './promised-fault';
 import { PromiseChooser } from './promises';
-import { RightAttempts } from './right-attempts';
+import { RightAttempts } from '../chooser/right-attempts';
 
 const PAIR = 'after-practice-pair';
-const CUT: Fault = { kind: 'link', from: 'node1', cut: true };
 
 const pair = await startWorld(PAIR, 1);
 
@@ -45,16 +42,4 @@ test('a fault that the solution does not survive is reported', async () => {
     promises: [],
     unkept: ['virsh destroy node1'],
   });
-});
-
-test.each<[Fault, string | undefined]>([
-  [CUT, 'isolate'],
-  [{ ...CUT, to: 'node2' }, undefined],
-  [{ ...CUT, oneWay: true }, undefined],
-  [{ ...CUT, network: 'none' }, undefined],
-  [{ kind: 'preset', preset: 'halves' }, 'split'],
-  [{ kind: 'process', machine: 'node1', name: 'corosync', action: 'kill' }, 'corosync'],
-  [{ kind: 'process', machine: 'node1', name: 'corosync', action: 'stop' }, undefined],
-])('among three nodes, %j stands for %s', async (fault, kind) => {
-  expect(promisedFault(fault, await startWorld('after-trio', 1))).toBe(kind);
 });

@@ -4,11 +4,13 @@ import type { PromisedFault, PromiseFile } from '../../lab/format/promise-schema
 import { promiseTitle } from '../../lab/format/promise-title';
 import { runTrial } from '../../lab/grading/trial';
 import type { World } from '../../world/world';
+import { type Attempt, standingAt } from '../chooser/attempt';
+import type { RightAttempts } from '../chooser/right-attempts';
+import { type Candidate, firstDemanded } from '../chooser/sift';
 import { uniqueId } from '../lab-yaml';
 import { gradableLab } from '../partial-lab';
 import { addProposals } from './add-proposals';
 import type { Proposal } from './proposal';
-import type { RightAttempts } from './right-attempts';
 
 /** The most that is promised comes first. */
 const FAULTS: readonly PromisedFault[][] = [['power-off', 'kill'], ['power-off']];
@@ -65,17 +67,19 @@ export class PromiseChooser {
   }
 
   /** The first candidate that is kept, or an empty list. */
-  async firstKept(name: string, candidates: readonly PromiseFile[]): Promise<Proposal[]> {
-    for (const candidate of candidates) if (await this.#isKept(candidate)) return [proposalOf(name, candidate)];
-    return [];
+  async firstKept(name: string, promises: readonly PromiseFile[]): Promise<Proposal[]> {
+    const candidates = promises.map((promise) => this.#candidateOf(proposalOf(name, promise)));
+    const sides = { solution: standingAt(this.solved), other: null, allows: this.right.allows };
+
+    const kept = await firstDemanded(candidates, sides);
+    return kept ? [kept.proposal] : [];
   }
 
-  async #isKept(promise: PromiseFile): Promise<boolean> {
-    const lab = gradableLab({ 'lab.yaml': addProposals(this.source, [proposalOf('candidate', promise)], []) ?? '' });
+  #candidateOf(proposal: Proposal): Candidate<Attempt> & { proposal: Proposal } {
+    const lab = gradableLab({ 'lab.yaml': addProposals(this.source, [proposal], []) ?? '' });
     const trial = lab?.exam.findLast((each) => each.promise);
-    if (!trial) return false;
+    const isMetBy = async ({ end }: Attempt) => trial !== undefined && (await runTrial(trial, end)).verdict === 'passed';
 
-    const passes = async (world: World) => (await runTrial(trial, world)).verdict === 'passed';
-    return (await passes(this.solved)) && this.right.allow(promiseTitle(promise), ({ end }) => passes(end));
+    return { proposal, text: proposal.text, demanded: 'always', isMetBy };
   }
 }

@@ -3,6 +3,7 @@ import type { PromiseFile } from '../../lab/format/promise-schema';
 import type { WeaknessId } from '../../lab/format/weakness-ids';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
+import type { Waived } from '../chooser/right-attempts';
 import type { ProposedGoal } from './goal-of';
 
 export type Tolerated = 'all' | readonly (WeaknessId | Tolerance)[];
@@ -25,12 +26,6 @@ export interface Proposal {
 export interface Unchecked {
   readonly line: number;
   readonly values: Translated;
-}
-
-/** What the lab doesn't demand, so that the right attempt in `file` passes. */
-export interface Waived {
-  readonly file: string;
-  readonly text: Translated;
 }
 
 export interface Proposed {

@@ -3,27 +3,23 @@ import { commandBlocks } from '../../lab/format/tasks';
 import { asksFor } from '../../lab/prover/mutants/task';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
+import { attemptOf, delayedEnd } from '../chooser/attempt';
+import { RightAttempts } from '../chooser/right-attempts';
 import { uniqueId } from '../lab-yaml';
 import type { ImportProgress } from '../messages';
 import { gradableLab } from '../partial-lab';
 import { captures, unique } from '../patterns';
-import { afterIdling } from '../run-step';
 import { addProposals } from './add-proposals';
-import { attemptOf } from './attempt';
 import { GoalChooser } from './choose-goals';
 import { exemptionsFor } from './exemptions';
 import { proposeForText } from './fault-promises';
 import type { ChosenGoal } from './goal-of';
 import { PromiseChooser } from './promises';
 import type { Proposal, Proposed } from './proposal';
-import { RightAttempts } from './right-attempts';
 import { nameOf, primitivesOf } from './selectors';
 import { StateChooser } from './state-chooser';
 import { tolerancesFor } from './tolerances';
 import { uncheckedValues } from './unchecked';
-
-/** Long enough to change a timestamp's minutes and seconds. */
-const DELAY_MS = 61_000;
 
 const NAME = /`([^`\s]+)`|\*\*([^*\s]+)\*\*|["“]([\w-]+)["”]|(?:\b(?:called|named)|이름은) ([\w-]+)/g;
 
@@ -34,8 +30,8 @@ async function prescribedWords(prose: string, solved: World, right: RightAttempt
   const words = new Set(captures(prose, NAME));
 
   for (const id of resourceIds(solved).filter((each) => words.has(each))) {
-    const demand = { ko: `이름이 ${id}인 리소스가 있습니다.`, en: `A resource is called ${id}.` };
-    if (!(await right.allow(demand, ({ end }) => resourceIds(end).includes(id)))) words.delete(id);
+    const text = { ko: `이름이 ${id}인 리소스가 있습니다.`, en: `A resource is called ${id}.` };
+    if (!(await right.allows({ text, isMetBy: ({ end }) => resourceIds(end).includes(id) }))) words.delete(id);
   }
   return words;
 }
@@ -65,7 +61,7 @@ export async function propose(
   const source = files['lab.yaml'] ?? '';
   const text = { ko: files['ko.md'] ?? '', en: files['en.md'] ?? '' };
   const prose = `${text.ko}\n${text.en}`.replace(/^ *```[\s\S]*?^ *```/gm, '');
-  const solved = await attemptOf([start], steps);
+  const solved = { ...(await attemptOf([start], steps)), steps };
   const right = await RightAttempts.of(files, start);
   const context = {
     start,
@@ -77,9 +73,8 @@ export async function propose(
     prescribed: await prescribedWords(prose, solved.end, right),
     asksFor: (name: string, value: string) => asksFor({ text, challenge: null, goals: [] }, name, value),
   };
-  const delayed = await attemptOf([await afterIdling(start, DELAY_MS)], steps);
-  const state = new StateChooser(context, solved, delayed.end, right);
-  const { goals, unnoticed } = await new GoalChooser(context, steps, solved, state, right).choose((done, of) =>
+  const state = new StateChooser(context, solved, await delayedEnd(solved), right);
+  const { goals, unnoticed } = await new GoalChooser(context, solved, state, right).choose((done, of) =>
     onProgress?.({ stage: 'goals', done, of }),
   );
   const unchecked = uncheckedValues(steps, goals, state.unchecked(), unnoticed);
@@ -100,7 +95,7 @@ export async function propose(
   const described = await proposeForText({ prose, commands }, chooser, usual);
 
   const waived = [...state.waived(), ...right.waived];
-  const exempt = lab ? await exemptionsFor(lab, steps, solved, right) : [];
+  const exempt = lab ? await exemptionsFor(lab, solved, right) : [];
   return {
     proposals: [...proposals, ...usual, ...described.promises],
     unnoticed,

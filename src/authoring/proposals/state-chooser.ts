@@ -2,13 +2,12 @@ import { type Entry, isHeld, selectorIn, unreadable } from '../../lab/grading/st
 import { RELATION } from '../../lab/grading/state/resource';
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
-import { type Attempt, gradedWorlds } from './attempt';
+import { type Attempt, gradedWorlds } from '../chooser/attempt';
 import { lastingBan } from './bans';
 import type { Context, GoalKind } from './effect';
 import { byEffect, rangeOver } from './generalise';
 import { isGiven, isHeadStart, loosened } from './given';
-import type { Waived } from './proposal';
-import { notChecked, type RightAttempts } from './right-attempts';
+import { notChecked, type RightAttempts, type Waived } from '../chooser/right-attempts';
 import { sentencesFor } from './sentences';
 import { type Change, changesFrom } from './state-changes';
 import { byUsedPorts } from './used-ports';
@@ -39,7 +38,7 @@ export class StateChooser {
   readonly #waived: { file: string; entry: Demanded; instead: readonly Demanded[] }[] = [];
   readonly #changes: readonly Change[];
 
-  /** `delayed` is the end of the same solution begun later, which lacks its timestamps and random names. */
+  /** `delayed` is the solution's `delayedEnd`. */
   constructor(
     readonly context: Omit<Context, 'world'>,
     readonly solved: Attempt,

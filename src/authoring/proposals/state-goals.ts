@@ -2,7 +2,7 @@
 import { selectorIn } from '../../lab/grading/state';
 import { joined } from '../../text/translated';
 import { promptsFor } from '../script-text';
-import type { Attempt } from './attempt';
+import type { Attempt } from '../chooser/attempt';
 import type { ChosenGoal } from './goal-of';
 import { sentencesFor } from './sentences';
 import { type Demanded, meetsEntry } from './state-chooser';

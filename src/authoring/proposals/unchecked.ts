@@ -2,7 +2,7 @@
 import { readCommandLine } from '../../shell/bash/command-line';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
 import { joined } from '../../text/translated';
-import { opensCrm } from './crm-session';
+import { opensCrm } from '../chooser/crm-session';
 import type { ChosenGoal } from './goal-of';
 import type { Unchecked } from './proposal';
 import { sentencesFor } from './sentences';

@@ -2,10 +2,10 @@
 import { votersOf } from '../../analysis/stress/faults';
 import { asTranslated } from '../../text/translated';
 import { checksum } from '../explicit/checksum';
-import { passes } from './checks';
+import { passes } from '../chooser/observer';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Outcome, OwnCheck, Row } from './model';
-import type { Subject } from './subject';
+import { type Subject, siftedAtRest } from './subject';
 
 function machinesFor({ on }: OwnCheck, { repaired, services: [service] }: Subject): readonly string[] {
   if (on === 'nodes') return votersOf(repaired);
@@ -26,8 +26,8 @@ export async function checkRow(check: OwnCheck, subject: Subject): Promise<Row> 
     otherwise: MESSAGES.notSo,
   }));
 
+  const after = (await siftedAtRest([{ text, demanded: 'always', checks }], subject)).length > 0;
   const before = checks.length > 0 && (await passes(checks, subject.starts.broken));
-  const after = checks.length > 0 && (await passes(checks, subject.starts.repaired));
   const demand: Demand = { id, text, isDefault: true, differs: !before, test: { kind: 'goal', checks, settles: true } };
 
   return {

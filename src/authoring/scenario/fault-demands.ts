@@ -4,8 +4,9 @@ import { votersOf } from '../../analysis/stress/faults';
 import type { CheckFile } from '../../lab/format/schema';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import type { Candidate } from '../chooser/sift';
 import { uniqueId } from '../lab-yaml';
-import { isTrue, passes } from './checks';
+import { isTrue, passes } from '../chooser/observer';
 import type { PlannedFault } from './common-faults';
 import * as cel from './conditions';
 import { DEMANDS, OUTCOMES } from './messages';
@@ -15,13 +16,9 @@ import type { Run } from './run';
 import type { WatchedService } from './services';
 import { isPreferred, type Subject } from './subject';
 
-export interface Candidate {
+export interface FaultCandidate extends Candidate<Run> {
   readonly id: string;
-  readonly text: Translated;
   readonly test: Extract<Test, { kind: 'trial' }>;
-  /** `always`: a right repair can't do without it. `if-changed`: it is part of the task only if the repair brings it about. */
-  readonly demanded: 'always' | 'if-changed' | 'on-request';
-  readonly isMetBy: (run: Run) => boolean | Promise<boolean>;
   /** What is seen in a run that misses it. */
   readonly missed: (run: Run) => Translated;
   /** What is seen in one that meets it, if that says more than the outage does. */
@@ -45,16 +42,16 @@ export interface Played {
   readonly broken: Run | null;
 }
 
-type Wording = Pick<Candidate, 'id' | 'text' | 'demanded' | 'missed' | 'met'>;
+type Wording = Pick<FaultCandidate, 'id' | 'text' | 'demanded' | 'missed' | 'met'>;
 
-const atEnd = (wording: Wording, checks: readonly CheckFile[], { repaired }: Played): Candidate => ({
+const atEnd = (wording: Wording, checks: readonly CheckFile[], { repaired }: Played): FaultCandidate => ({
   ...wording,
   test: { kind: 'trial', expect: checks.map((check) => ({ ...check, within: repaired.seconds })) },
   isMetBy: ({ end }) => passes(checks, end),
 });
 
 /** The expectation keeps the trial running, even if it is the only demand. */
-const throughout = (wording: Wording, always: string, { repaired }: Played, last = always): Candidate => ({
+const throughout = (wording: Wording, always: string, { repaired }: Played, last = always): FaultCandidate => ({
   ...wording,
   test: { kind: 'trial', always, expect: [{ holds: last, within: repaired.seconds }] },
   isMetBy: ({ moments, end }) => isTrue(last, end) && moments.every((world) => isTrue(always, world)),
@@ -78,13 +75,13 @@ function limitsOf(service: WatchedService, { fault, repaired, broken }: Played, 
   return { usual, tight: back > 0 && fault.picture !== 'restart' && tight < usual ? tight : undefined };
 }
 
-function recoveries(service: WatchedService, played: Played): Candidate[] {
+function recoveries(service: WatchedService, played: Played): FaultCandidate[] {
   const { repaired, subject } = played;
   const back = repaired.backAfter(service);
   if (back === null) return [];
 
   const { usual, tight } = limitsOf(service, played, back);
-  const within = (id: string, seconds: number, demanded: Candidate['demanded']): Candidate => ({
+  const within = (id: string, seconds: number, demanded: FaultCandidate['demanded']): FaultCandidate => ({
     id: uniqueId(`${id} ${service.id}`, []),
     text: DEMANDS.within(service.text, seconds),
     demanded,
@@ -104,7 +101,7 @@ function recoveries(service: WatchedService, played: Played): Candidate[] {
   return [within('back', usual, 'always'), ...(tight ? [within('soon', tight, 'on-request')] : [])];
 }
 
-function staying(service: WatchedService, returning: string, played: Played): Candidate {
+function staying(service: WatchedService, returning: string, played: Played): FaultCandidate {
   // A service that never left its node didn't move back.
   const isAway = (world: World) => (machineRunning(world, service.selector) ?? returning) !== returning;
   const hasMoved = played.broken?.moments.some(isAway);
@@ -120,7 +117,7 @@ function staying(service: WatchedService, returning: string, played: Played): Ca
 }
 
 /** Where a service ends up is the task only if the repair changes what decides that. */
-function placements(service: WatchedService, played: Played): Candidate[] {
+function placements(service: WatchedService, played: Played): FaultCandidate[] {
   const { subject, fault, repaired, broken } = played;
   const holder = service.holder && repaired.holderOf(service);
   if (!holder || fault.rivals || fault.picture === 'restart') return [];
@@ -147,7 +144,7 @@ function placements(service: WatchedService, played: Played): Candidate[] {
 const wentOff = (machine: string, { moments }: Run) =>
   moments.some((world) => !isTrue(cel.areRunning([machine]), world));
 
-function survivals(played: Played): Candidate[] {
+function survivals(played: Played): FaultCandidate[] {
   const { subject, fault, repaired } = played;
   const healthy = votersOf(subject.repaired).filter((name) => !fault.victims.includes(name));
   const missed = (run: Run) => {
@@ -176,7 +173,7 @@ function survivals(played: Played): Candidate[] {
 }
 
 /** It is read off the delays at the moment of the cut, since a run without any can end well by luck. */
-function oneWinner({ fault: { rivals }, subject }: Played): Candidate[] {
+function oneWinner({ fault: { rivals }, subject }: Played): FaultCandidate[] {
   if (!rivals || !isTrue(cel.isTwoNode(rivals[0]), subject.starts.repaired)) return [];
 
   const holds = cel.hasOneWinner(...rivals);
@@ -194,7 +191,7 @@ function oneWinner({ fault: { rivals }, subject }: Played): Candidate[] {
   ];
 }
 
-function memberships(played: Played): Candidate[] {
+function memberships(played: Played): FaultCandidate[] {
   const { subject, fault, repaired } = played;
   const [service] = subject.services;
   const quorum: Wording = {
@@ -218,10 +215,10 @@ function memberships(played: Played): Candidate[] {
   ];
 }
 
-function safeties(played: Played): Candidate[] {
+function safeties(played: Played): FaultCandidate[] {
   const { subject, fault, repaired } = played;
   const [service] = subject.services;
-  const candidates: Candidate[] = [];
+  const candidates: FaultCandidate[] = [];
 
   if (service?.address && fault.picture !== 'kill' && fault.picture !== 'restart' && !fault.isFinal) {
     const wording: Wording = {
@@ -248,7 +245,7 @@ function safeties(played: Played): Candidate[] {
 }
 
 /** A resource that the repair adds may be no part of any service that is watched. */
-function additions(played: Played): Candidate[] {
+function additions(played: Played): FaultCandidate[] {
   const { subject, fault, repaired } = played;
   const running = subject.added.filter((selector) => machineRunning(repaired.end, selector) !== undefined);
   if (fault.picture !== 'power' || running.length === 0) return [];
@@ -258,7 +255,7 @@ function additions(played: Played): Candidate[] {
   return [atEnd(wording, checks, played)];
 }
 
-function data(played: Played): Candidate[] {
+function data(played: Played): FaultCandidate[] {
   const { subject, fault } = played;
   const { mount } = subject;
   if (!mount || !savesFile(fault, subject)) return [];
@@ -272,7 +269,7 @@ export const savesFile = ({ picture, victims }: PlannedFault, { mount }: Subject
   picture === 'power' && mount !== undefined && victims.includes(mount.holder);
 
 /** A cure that lasts only until a reboot shows on the nodes that have to take over afterwards. */
-function lastingCures(played: Played): Candidate[] {
+function lastingCures(played: Played): FaultCandidate[] {
   const { subject, fault } = played;
   const [service] = subject.services;
   if (fault.picture !== 'restart') return [];
@@ -291,7 +288,7 @@ function lastingCures(played: Played): Candidate[] {
 }
 
 /** The gravest come first, since the first that a run misses names its outcome. */
-export function candidatesFor(played: Played): Candidate[] {
+export function candidatesFor(played: Played): FaultCandidate[] {
   const { services } = played.subject;
 
   return [

@@ -3,12 +3,13 @@ import { votersOf } from '../../analysis/stress/faults';
 import type { ActionFile } from '../../lab/format/schema';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { Translated } from '../../text/translated';
-import { isTrue } from './checks';
+import { isTrue } from '../chooser/observer';
+import { sifted, type Verdict } from '../chooser/sift';
 import type { PlannedFault } from './common-faults';
 import { HAS_QUORUM } from './conditions';
-import { type Candidate, candidatesFor, type Played, SAVED, savesFile } from './fault-demands';
+import { type FaultCandidate, candidatesFor, type Played, SAVED, savesFile } from './fault-demands';
 import { OUTCOMES } from './messages';
-import type { Demand, Outcome, Row } from './model';
+import type { Outcome, Row } from './model';
 import { Run, WATCHED_MAX_S } from './run';
 import type { Subject } from './subject';
 
@@ -34,24 +35,22 @@ async function repairedRun(actions: readonly ActionFile[], { starts, services }:
   return !(isLate || run.isBusy) || (await run.goOnUntil(WATCHED_MAX_S)) ? run : null;
 }
 
-async function metBy(candidates: readonly Candidate[], run: Run): Promise<Candidate[]> {
-  const met: Candidate[] = [];
-  for (const candidate of candidates) if (await candidate.isMetBy(run)) met.push(candidate);
-  return met;
-}
+type Tried = FaultCandidate & Verdict;
+
+const isAmong = (candidates: readonly FaultCandidate[], wanted: string) => candidates.some(({ id }) => id === wanted);
 
 /** Leaves out what the repaired cluster achieves only at some moments. */
-async function reliable(met: readonly Candidate[], actions: readonly ActionFile[], seconds: number, subject: Subject) {
+async function reliable(met: readonly Tried[], actions: readonly ActionFile[], seconds: number, subject: Subject) {
   let kept = met;
   for (const wait of LATER_S) {
     const run = await Run.of(subject.starts.repaired, [{ wait }, ...actions], seconds);
-    kept = run ? await metBy(kept, run) : [];
+    kept = run ? await sifted(kept, { solution: run, other: null }) : [];
   }
-  return kept;
+  return met.filter(({ id }) => isAmong(kept, id));
 }
 
 /** The outcome of a run that misses nothing. */
-function goodText(run: Run, met: readonly Candidate[], { fault: { picture }, subject }: Played): Translated {
+function goodText(run: Run, met: readonly FaultCandidate[], { fault: { picture }, subject }: Played): Translated {
   const [service] = subject.services;
   const told = met.find((each) => each.met)?.met;
   const outage = Math.max(0, ...subject.services.map((each) => run.outageOf(each) ?? 0));
@@ -68,18 +67,15 @@ function goodText(run: Run, met: readonly Candidate[], { fault: { picture }, sub
 const bad = (text: Translated): Outcome => ({ isGood: false, text });
 
 /** Without these, a run is no success, whatever else it achieves. */
-const isEssential = ({ id }: Candidate, { services }: Subject) =>
+const isEssential = ({ id }: FaultCandidate, { services }: Subject) =>
   services.length === 0 ? id === 'quorum' : /^(one-holder|back-)/.test(id);
 
-async function outcomeOf(run: Run, judged: readonly Candidate[], telling: readonly Candidate[], played: Played) {
-  const met = await metBy(judged, run);
-  const missed = judged.filter((each) => !met.includes(each));
-  if (missed[0]) return { missed, outcome: bad(missed[0].missed(run)) };
+function outcomeOf(run: Run, missed: FaultCandidate | undefined, telling: readonly Tried[], played: Played): Outcome {
+  if (missed) return bad(missed.missed(run));
 
   const [service] = played.subject.services;
   const isDown = service !== undefined && run.outageOf(service) === null && !telling.some((each) => each.met);
-  const outcome = isDown ? bad(OUTCOMES.staysDown) : { isGood: true, text: goodText(run, telling, played) };
-  return { missed, outcome };
+  return isDown ? bad(OUTCOMES.staysDown) : { isGood: true, text: goodText(run, telling, played) };
 }
 
 /** Once half of three or more nodes are lost, stopping is right, unless the other cluster shows that it could go on. */
@@ -112,35 +108,34 @@ export async function faultRow(fault: PlannedFault, subject: Subject): Promise<R
   const broken = subject.isDown ? null : await Run.of(subject.starts.broken, actions, repaired.seconds);
   const played = { subject, fault, repaired, broken };
   const candidates = candidatesFor(played);
-  const once = await metBy(candidates, repaired);
+  const once = await sifted(candidates, { solution: repaired, other: broken });
   const met = fault.rivals ? await reliable(once, actions, repaired.seconds, subject) : once;
-
-  const lacking = broken ? await metBy(met, broken).then((both) => met.filter((each) => !both.includes(each))) : [];
-  const changed = lacking.filter(({ demanded }) => demanded !== 'on-request');
+  const changed = met.filter(({ differs, isDefault }) => differs && isDefault);
 
   const essential = candidates.filter((each) => isEssential(each, subject));
-  const after = await outcomeOf(repaired, essential, changed, played);
-  const isChance = essential.some((each) => once.includes(each) && !met.includes(each));
-  const isGood = after.outcome.isGood && !isChance;
+  const lacking = essential.find(({ id }) => !isAmong(once, id));
+  const after = outcomeOf(repaired, lacking, changed, played);
+  const isChance = essential.some(({ id }) => isAmong(once, id) && !isAmong(met, id));
+  const isGood = after.isGood && !isChance;
 
-  const judged = candidates.filter((each) => essential.includes(each) || changed.includes(each));
-  const before = broken && (await outcomeOf(broken, judged, [], played)).outcome;
+  const judged = candidates.filter((each) => essential.includes(each) || isAmong(changed, each.id));
+  const metBefore = broken ? await sifted(judged, { solution: broken, other: null }) : [];
+  const lackingBefore = judged.find(({ id }) => !isAmong(metBefore, id));
+  const before = broken && outcomeOf(broken, lackingBefore, [], played);
 
-  const demands = met.map(
-    (candidate): Demand => ({
-      id: candidate.id,
-      text: candidate.text,
-      test: candidate.test,
-      differs: lacking.includes(candidate),
-      isDefault: changed.includes(candidate) || (isGood && candidate.demanded === 'always'),
-    }),
-  );
+  const demands = met.map(({ id, text, test, differs, isDefault }) => ({
+    id,
+    text,
+    test,
+    differs,
+    isDefault: isDefault && (differs || isGood),
+  }));
 
   return {
     ...about,
     group: changed.length > 0 ? 'differs' : isGood ? 'kept' : before?.isGood ? 'worse' : 'fails',
     broken: before ? withRightStop(before, played) : bad(subject.isDown ? OUTCOMES.downBefore : OUTCOMES.impossible),
-    repaired: isChance ? bad(OUTCOMES.byChance) : withRightStop(after.outcome, played),
+    repaired: isChance ? bad(OUTCOMES.byChance) : withRightStop(after, played),
     demands,
   };
 }

@@ -2,18 +2,14 @@
 import { effectsBetween, entriesOf } from '../../lab/effects';
 import { isHeld, valueIn } from '../../lab/grading/state';
 import type { World } from '../../world/world';
-import { attemptOf } from '../proposals/attempt';
+import { delayedEnd } from '../chooser/attempt';
 import { loosened } from '../proposals/given';
 import { type Change, changesFrom } from '../proposals/state-changes';
-import { afterIdling } from '../run-step';
 import { contextOf } from './services';
 import type { Subject } from './subject';
 
 /** Only the author's very bytes would pass. */
 const WHOLE_FILE = /^file \S+ digest /;
-
-/** Long enough to change a timestamp's minutes and seconds. */
-const DELAY_MS = 61_000;
 
 /** The row of the clusters at rest asks for every resource to run. */
 const isCoveredElsewhere = ({ key, value }: Change) => key === 'agent' && value !== false;
@@ -49,12 +45,12 @@ const replacedLines = (changes: readonly Change[], start: World, end: World): Ch
 export async function lastingChanges({ repair }: Subject): Promise<Change[]> {
   const start = repair.states[0] as World;
   const typed = repair.steps.map(({ command }) => command).join('\n');
-  const delayed = await attemptOf([await afterIdling(start, DELAY_MS)], repair.steps);
+  const delayed = await delayedEnd(repair);
 
   const changes = changesFrom(start, contextOf(repair.end, start, typed));
 
   return [...changes, ...replacedLines(changes, start, repair.end)]
-    .filter((change) => isHeld(delayed.end, change) && !change.isAccidental && !isCoveredElsewhere(change))
+    .filter((change) => isHeld(delayed, change) && !change.isAccidental && !isCoveredElsewhere(change))
     .filter(
       (change) =>
         !WHOLE_FILE.test(change.key) && !isOnlySeen(change, start, repair.end) && !isSuperseded(change, changes),

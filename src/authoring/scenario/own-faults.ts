@@ -3,11 +3,12 @@ import type { Baseline } from '../../analysis/stress/baseline';
 import { votersOf } from '../../analysis/stress/faults';
 import type { Fault } from '../../faults/fault';
 import { expandPreset } from '../../faults/presets';
+import { clusterNetworks, nodesOf } from '../../faults/scene';
 import { actionText } from '../../lab/grading/action-text';
 import { machinesOf } from '../../lab/grading/actions';
 import { inBoth } from '../../text/translated';
+import type { World } from '../../world/world';
 import { uniqueId } from '../lab-yaml';
-import { promisedFault } from '../proposals/promised-fault';
 import { freeze, type PlannedFault, powerCut, split } from './common-faults';
 import { FAULTS } from './messages';
 import type { RowPicture } from './model';
@@ -35,16 +36,27 @@ function pictureOf(fault: Fault): RowPicture {
   }
 }
 
+/** Whether it parts the nodes on all of the cluster's networks. A preset repeats its `first` cut on each. */
+function splitsCluster(fault: Fault, first: Fault, world: World): boolean {
+  if (first.kind !== 'split' && !(first.kind === 'link' && first.cut && !first.oneWay)) return false;
+
+  const nodes = nodesOf(world);
+  const ends = first.kind === 'split' ? first.island : [first.from, first.to ?? first.from];
+  const isBridged = first.kind === 'link' && first.to !== undefined && nodes.length > 2;
+  const isOnAll = fault.kind === 'preset' || !first.network || clusterNetworks(world).join() === first.network;
+
+  return isOnAll && !isBridged && ends.every((name) => nodes.includes(name));
+}
+
 /** The common fault that is the same as the author's. A cut is left as it is, since it may spare other networks. */
 function asCommon(fault: Fault, first: Fault, baseline: Baseline): PlannedFault | undefined {
   const voters = votersOf(baseline);
-  const kind = promisedFault(fault, baseline.world);
   const [machine = ''] = machinesOf({ fault: first });
   if (!voters.includes(machine)) return undefined;
 
-  if (kind === 'power-off') return powerCut(machine);
-  if (kind === 'freeze') return freeze(machine);
-  if (kind !== 'split' && kind !== 'isolate') return undefined;
+  if (first.kind === 'power' && first.action === 'off') return powerCut(machine);
+  if (pictureOf(first) === 'freeze') return freeze(machine);
+  if (!splitsCluster(fault, first, baseline.world)) return undefined;
 
   const island = voters.length === 2 ? voters.slice(0, 1) : first.kind === 'split' ? first.island : [machine];
   const cut = { ...split([island, voters.filter((name) => !island.includes(name))]), actions: [{ fault }] };

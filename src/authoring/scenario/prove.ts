@@ -1,19 +1,18 @@
-/** Grades a scenario's start, its repair, the blind recipes and each variant of the repair, with the lab that students get. */
+/** Grades a scenario's start, its repair, the blind recipes and its near misses, with the lab that students get. */
 
 import { votersOf } from '../../analysis/stress/faults';
 import { entryOf } from '../../kernel/records';
 import { LabError } from '../../lab/format/problem';
-import { changedEffect } from '../../lab/prover/mutants/effects';
 import type { ScriptStep } from '../../simulation/scripts/script';
 import { asTranslated, joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
+import { gradedNearMisses, tryNearMisses } from '../chooser/near-misses';
 import { stepText } from '../script-text';
 import { mayHaveDamage } from './files';
 import { failureIn, labOf } from './grading';
 import { lazyWay, recipesFor } from './lazy-ways';
 import type { LazyWay, ProofProgress, Scenario, ScenarioProof } from './model';
 import { subjectOf } from './subject';
-import { playVariant, variantsOf } from './variants';
 import { LineError, repairOf } from './worlds';
 
 type Tell = (progress: ProofProgress) => unknown;
@@ -30,9 +29,9 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
   const start = repair.states[0] as World;
   const lab = labOf(scenario, start);
   const subject = await subjectOf(repair);
-  const variants = variantsOf(repair, votersOf(subject.repaired));
+  const misses = gradedNearMisses(repair, votersOf(subject.repaired));
   const recipes = mayHaveDamage(scenario) ? recipesFor(subject) : [];
-  const of = recipes.length + variants.length + 2;
+  const of = recipes.length + misses.length + 2;
 
   await tell({ done: 0, of });
   const startFails = (await failureIn(lab, start)) !== null;
@@ -64,21 +63,20 @@ async function proved(scenario: Scenario, tell: Tell): Promise<ScenarioProof> {
     proof = { ...proof, holds, lazy: { tried: recipes.length, ways }, ...(!hasPcs && { lacksPcs: true }) };
   }
 
-  for (const [index, variant] of variants.entries()) {
-    await tell({ done: recipes.length + index + 2, of, proof });
+  const lineAt = (at: number) => stepText(repair.steps[at] as ScriptStep);
+  await tryNearMisses(repair, misses, {
+    async isWorthTrying({ at }, done) {
+      await tell({ done: recipes.length + done + 2, of, proof });
+      return !proof.loose.some(({ line, instead }) => line === lineAt(at) && !instead);
+    },
+    async notices({ states, end }, { at, instead }) {
+      const fails = (await failureIn(lab, end, states)) !== null;
+      const loose = fails ? [] : [{ line: lineAt(at), ...(instead && { instead: stepText(instead) }) }];
 
-    // Of a line that can be left out, the parts need no trying.
-    const line = stepText(repair.steps[variant.at] as ScriptStep);
-    if (proof.loose.some((each) => each.line === line && !each.instead)) continue;
-
-    // An option that only spells out its default is no part of the repair.
-    const { states, end } = await playVariant(repair, variant);
-    if (variant.dropsOption && changedEffect(repair.end, end) === undefined) continue;
-
-    const passes = (await failureIn(lab, end, states)) === null;
-    const loose = passes ? [{ line, ...(variant.instead && { instead: stepText(variant.instead) }) }] : [];
-    proof = { ...proof, loose: [...proof.loose, ...loose], tried: proof.tried + 1 };
-  }
+      proof = { ...proof, loose: [...proof.loose, ...loose], tried: proof.tried + 1 };
+      return fails;
+    },
+  });
   return proof;
 }
 

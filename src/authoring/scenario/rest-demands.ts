@@ -16,16 +16,12 @@ import { uniqueId } from '../lab-yaml';
 import * as cel from './conditions';
 import { DEMANDS, OUTCOMES } from './messages';
 import { selectorOf, type WatchedService } from './services';
-import { isPreferred, type Subject } from './subject';
+import { type ChecksCandidate, isPreferred, type Subject } from './subject';
 
-interface RestCandidate {
+interface RestCandidate extends ChecksCandidate {
   readonly id: string;
-  readonly text: Translated;
-  readonly checks: readonly CheckFile[];
   /** What is seen in a cluster that misses it. */
   readonly missed: Translated;
-  /** It is a guard by default, if the broken cluster meets it too. */
-  readonly isGuard?: boolean;
   /** Its failure names the cause. */
   readonly isTelling?: boolean;
 }
@@ -33,6 +29,19 @@ interface RestCandidate {
 /** Enough to tell the data from a file system that was made again. */
 const FILES_MAX = 4;
 const CHARACTERS_MAX = 80;
+
+const offered =
+  (demanded: RestCandidate['demanded']) =>
+  (id: string, text: Translated, checks: readonly CheckFile[], missed: Translated): RestCandidate => ({
+    id,
+    text,
+    demanded,
+    checks,
+    missed,
+  });
+
+const always = offered('always');
+const ifChanged = offered('if-changed');
 
 const mirrorsIn = ({ machines }: World) =>
   Object.values(machines).filter(({ drbd, power }) => drbd && power === 'running');
@@ -74,6 +83,7 @@ export function takeoverChecks(service: WatchedService, baseline: Baseline): Res
   return {
     id: uniqueId(`takeover ${service.id}`, []),
     text: only ? DEMANDS.movesOnlyTo(service.name, on) : DEMANDS.takesOver(service.name),
+    demanded: 'if-changed',
     checks: [{ takesOver: { resource: service.selector, on, ...(only && { only }) } }],
     missed: only ? OUTCOMES.otherNodes : OUTCOMES.noTakeover,
     isTelling: true,
@@ -112,7 +122,7 @@ function placement(service: WatchedService, subject: Subject): RestCandidate[] {
   if (holder === undefined || !isPreferred(service, holder, subject.repaired.world, subject)) return [];
 
   const checks = [{ holds: cel.runsOn(selector, holder) }];
-  return [{ id: uniqueId(`place ${id}`, []), text: DEMANDS.runsOn(name, holder), checks, missed: OUTCOMES.elsewhere }];
+  return [ifChanged(uniqueId(`place ${id}`, []), DEMANDS.runsOn(name, holder), checks, OUTCOMES.elsewhere)];
 }
 
 /** The gravest come first, since the first that the broken cluster misses names its outcome. */
@@ -121,59 +131,23 @@ export function restCandidates(subject: Subject): RestCandidate[] {
   const { world, topology } = repaired;
   const voters = votersOf(repaired);
   const selectors = new Set(topology.primitives.map((primitive) => selectorOf(primitive, world)));
-  const running = [...selectors].filter((selector) => machineRunning(world, selector) !== undefined);
+  const running = [...selectors].flatMap((each) => (machineRunning(world, each) === undefined ? [] : { running: each }));
+  const resources = running.length < selectors.size ? DEMANDS.neededResources : DEMANDS.resources;
   const ifClustered = (check: CheckFile) => (voters.length > 0 ? [check] : []);
 
-  const all: RestCandidate[] = [
-    { id: 'quorum', text: DEMANDS.quorum, checks: ifClustered({ holds: cel.HAS_QUORUM }), missed: OUTCOMES.noQuorum },
-    ...services.map(({ id, name, text, check }) => ({
-      id: uniqueId(`service ${id}`, []),
-      text,
-      checks: [check],
-      missed: OUTCOMES.missing(name),
-      isGuard: true,
-    })),
-    {
-      id: 'online',
-      text: DEMANDS.online,
-      checks: ifClustered({ holds: cel.areOnline(voters) }),
-      missed: OUTCOMES.offline,
-      isGuard: true,
-    },
-    {
-      id: 'quorum-device',
-      text: DEMANDS.deviceVotes,
-      checks: quorumDeviceChecks(repaired),
-      missed: OUTCOMES.noDeviceVote,
-      isGuard: true,
-    },
-    {
-      id: 'resources',
-      text: running.length < selectors.size ? DEMANDS.neededResources : DEMANDS.resources,
-      checks: running.map((selector) => ({ running: selector })),
-      missed: OUTCOMES.stopped,
-      isGuard: true,
-    },
-    {
-      id: 'mirror',
-      text: DEMANDS.mirrored,
-      checks: mirrorChecks(repaired),
-      missed: OUTCOMES.notMirrored,
-      isGuard: true,
-    },
-    { id: 'protocol', text: DEMANDS.synchronous, checks: protocolChecks(repaired), missed: OUTCOMES.asynchronous },
-    { id: 'disks', text: DEMANDS.disks, checks: diskChecks(repaired), missed: OUTCOMES.noDisk, isGuard: true },
-    { id: 'data', text: DEMANDS.data, checks: dataChecks(subject), missed: OUTCOMES.noData, isGuard: true },
-    {
-      id: 'fencing',
-      text: DEMANDS.fenceable,
-      checks: ifClustered({ fenceable: 'all' }),
-      missed: OUTCOMES.unfenceable,
-      isTelling: true,
-      isGuard: true,
-    },
+  return [
+    ifChanged('quorum', DEMANDS.quorum, ifClustered({ holds: cel.HAS_QUORUM }), OUTCOMES.noQuorum),
+    ...services.map(({ id, name, text, check }) =>
+      always(uniqueId(`service ${id}`, []), text, [check], OUTCOMES.missing(name)),
+    ),
+    always('online', DEMANDS.online, ifClustered({ holds: cel.areOnline(voters) }), OUTCOMES.offline),
+    always('quorum-device', DEMANDS.deviceVotes, quorumDeviceChecks(repaired), OUTCOMES.noDeviceVote),
+    always('resources', resources, running, OUTCOMES.stopped),
+    always('mirror', DEMANDS.mirrored, mirrorChecks(repaired), OUTCOMES.notMirrored),
+    ifChanged('protocol', DEMANDS.synchronous, protocolChecks(repaired), OUTCOMES.asynchronous),
+    always('disks', DEMANDS.disks, diskChecks(repaired), OUTCOMES.noDisk),
+    always('data', DEMANDS.data, dataChecks(subject), OUTCOMES.noData),
+    { ...always('fencing', DEMANDS.fenceable, ifClustered({ fenceable: 'all' }), OUTCOMES.unfenceable), isTelling: true },
     ...services.flatMap((service) => [...placement(service, subject), takeoverChecks(service, repaired) ?? []].flat()),
   ];
-
-  return all.filter(({ checks }) => checks.length > 0);
 }

@@ -3,13 +3,11 @@ import { clustersOf } from '../../analysis/facts/clusters';
 import type { Review, ReviewFinding } from '../../analysis/review';
 import { reviewWithTrials } from '../../analysis/review/tried-fencing';
 import { votersOf } from '../../analysis/stress/faults';
-import type { Translated } from '../../text/translated';
-import { passes } from './checks';
 import { mayHaveDamage } from './files';
 import { DEMANDS, MESSAGES, OUTCOMES, sentence } from './messages';
 import type { Demand, Row, Scenario } from './model';
 import { restCandidates } from './rest-demands';
-import type { Subject } from './subject';
+import { type Subject, siftedAtRest } from './subject';
 
 /** An old failure is only a trace of the damage. Where it keeps a node from taking over, another goal sees that. */
 const TRACE = 'fail-count';
@@ -35,42 +33,35 @@ function reviewDemands(cured: readonly ReviewFinding[]): Demand[] {
 }
 
 /** A right repair may leave the record of old failures, unless the ticket says otherwise. */
-async function cleanupDemands({ starts, repaired }: Subject): Promise<Demand[]> {
-  const [machine] = votersOf(repaired);
+async function cleanupDemands(subject: Subject): Promise<Demand[]> {
+  const [machine] = votersOf(subject.repaired);
   if (machine === undefined) return [];
 
   const run = "! crm_mon --one-shot | grep -E '^Failed (Resource|Fencing) Actions'";
   const checks = [{ probe: { machine, run }, otherwise: MESSAGES.failedActions }];
-  if ((await passes(checks, starts.broken)) || !(await passes(checks, starts.repaired))) return [];
+  const [cleaned] = await siftedAtRest([{ text: DEMANDS.cleaned, demanded: 'on-request', checks }], subject);
+  if (!cleaned?.differs) return [];
 
   const test = { kind: 'goal', checks, settles: true } as const;
   return [{ id: 'cleaned', text: DEMANDS.cleaned, isDefault: false, cue: 'failures', differs: true, test }];
 }
 
 export async function restRow(scenario: Scenario, subject: Subject): Promise<Row> {
-  const { starts } = subject;
-  const demands: Demand[] = [];
-  let missed: Translated | undefined;
+  const kept = (await siftedAtRest(restCandidates(subject), subject)).filter(({ isDefault }) => isDefault);
 
-  for (const { id, text, checks, isGuard = false, isTelling, ...candidate } of restCandidates(subject)) {
-    if (!(await passes(checks, starts.repaired))) continue;
-
-    const differs = !(await passes(checks, starts.broken));
-    if (differs) missed ??= candidate.missed;
-    if (!differs && !isGuard) continue;
-
+  const demands = kept.map(({ id, text, checks, missed, differs, isTelling }): Demand => {
     const explained = checks.map((check) =>
-      check.holds || check.probe ? { ...check, otherwise: sentence(candidate.missed) } : check,
+      check.holds || check.probe ? { ...check, otherwise: sentence(missed) } : check,
     );
     const isSecret = isTelling && differs && mayHaveDamage(scenario);
     const test: Demand['test'] = isSecret
       ? { kind: 'inspection', checks }
       : { kind: 'goal', checks: explained, settles: true };
-    demands.push({ id, text, isDefault: true, differs, test });
-  }
+    return { id, text, isDefault: true, differs, test };
+  });
 
   const cured = await curedFindings(subject);
-  if (cured.length > 0) missed ??= OUTCOMES.findings;
+  const missed = kept.find(({ differs }) => differs)?.missed ?? (cured.length > 0 ? OUTCOMES.findings : undefined);
 
   const isUp = subject.repaired.observation.services.length === 0 || subject.services.length > 0;
   return {

@@ -5,6 +5,7 @@
 import { votersOf } from '../../analysis/stress/faults';
 import { selectorIn, valueIn } from '../../lab/grading/state';
 import type { World } from '../../world/world';
+import { gradedNearMisses, type NearMiss, tryNearMisses } from '../chooser/near-misses';
 import { uniqueId } from '../lab-yaml';
 import type { Change } from '../proposals/state-changes';
 import { cueOf, withLatitude } from './amounts';
@@ -16,7 +17,6 @@ import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
 import { bySetting, distinct, settingChecks } from './setting-checks';
 import type { Subject } from './subject';
-import { playVariant, variantsOf } from './variants';
 import { worldOf } from './worlds';
 
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
@@ -29,25 +29,30 @@ const DETAIL = /^(op|parameter) /;
 /** These hold however a student brings them about: by a group or a constraint, in one step or in several. */
 const isByMeaning = ({ key, value }: Change) => value !== false && /^(after|with|apart from|volume) /.test(key);
 
-/** A ticket specifies these, but neither an outcome nor a variant of the repair need show that they are missed. */
+/** A ticket specifies these, but neither an outcome nor a near miss need show that they are missed. */
 const isSpecified = ({ key, value }: Change) => value !== false && /^(volume \S+ (size|filesystem)$|with )/.test(key);
 
 const SETTINGS_MAX = 12;
 
-/** The changes that a variant of the repair leaves undone, although it passes all that the other rows demand. */
+/** The changes that a near miss leaves undone, although it passes all that the other rows demand. */
 async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: readonly Row[], subject: Subject) {
   const start = subject.repair.states[0] as World;
   const lab = labOf(withTests({ ...scenario, choices: {} }, rows), start);
   const found = new Set<Change>();
 
-  for (const variant of variantsOf(subject.repair, votersOf(subject.repaired))) {
-    const open = changes.filter((change) => !found.has(change) && !(variant.dropsOption && DETAIL.test(change.key)));
-    if (open.length === 0) continue;
+  const openTo = ({ kind }: NearMiss) =>
+    changes.filter((change) => !found.has(change) && !(kind === 'option' && DETAIL.test(change.key)));
 
-    const { end } = await playVariant(subject.repair, variant);
-    const undone = open.filter(({ subject, key }) => valueIn(end, subject, key) === valueIn(start, subject, key));
-    if (undone.length > 0 && !(await failureIn(lab, end))) for (const change of undone) found.add(change);
-  }
+  await tryNearMisses(subject.repair, gradedNearMisses(subject.repair, votersOf(subject.repaired)), {
+    isWorthTrying: (miss) => openTo(miss).length > 0,
+    async notices({ end }, miss) {
+      const undone = openTo(miss).filter(({ subject, key }) => valueIn(end, subject, key) === valueIn(start, subject, key));
+      if (undone.length > 0 && !(await failureIn(lab, end))) for (const change of undone) found.add(change);
+
+      // A part of the step may leave other changes undone, so its parts are always tried.
+      return true;
+    },
+  });
   return found;
 }
 

@@ -7,12 +7,14 @@ import { votersOf } from '../../analysis/stress/faults';
 import { weakMemoize } from '../../kernel/memoize';
 import { effectsBetween, entriesOf } from '../../lab/effects';
 import { preferenceOf } from '../../lab/expressions/constraints';
+import type { CheckFile } from '../../lab/format/schema';
 import { flushed } from '../../lab/grading/flush';
 import { valueIn } from '../../lab/grading/state';
 import { amountOf } from '../../lab/grading/state/amount';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
-import { isTrue, passes } from './checks';
+import { isTrue, passes } from '../chooser/observer';
+import { type Candidate, sifted } from '../chooser/sift';
 import { areOnline } from './conditions';
 import { selectorOf, servicesIn, type WatchedService } from './services';
 import type { Repair } from './worlds';
@@ -76,6 +78,19 @@ export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> =>
     raisesStickiness: after > before,
   };
 });
+
+export interface ChecksCandidate extends Omit<Candidate<World>, 'isMetBy'> {
+  readonly checks: readonly CheckFile[];
+}
+
+/** Tries candidates on the two clusters as they stand. */
+export function siftedAtRest<Offer extends ChecksCandidate>(offers: readonly Offer[], { starts }: Subject) {
+  const candidates = offers
+    .filter(({ checks }) => checks.length > 0)
+    .map((offer) => ({ ...offer, isMetBy: (world: World) => passes(offer.checks, world) }));
+
+  return sifted(candidates, { solution: starts.repaired, other: starts.broken });
+}
 
 /** Whether the repair has put a service on its node, and not the order of the nodes' names or the lack of another. */
 export function isPreferred({ selector }: WatchedService, holder: string, world: World, subject: Subject): boolean {

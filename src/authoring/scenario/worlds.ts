@@ -5,12 +5,11 @@ import { readLab } from '../../lab/format/read-lab';
 import { labWorld } from '../../lab/worlds/lab-world';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
-import { expandRanges, type ScriptStep } from '../../simulation/scripts/script';
+import { expandRanges } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
 import { SEED } from '../lab-yaml';
 import { setupOnlyLab } from '../partial-lab';
-import { type Attempt, attemptOf } from '../proposals/attempt';
-import { runStep } from '../run-step';
+import { attemptOf, type Solution } from '../chooser/attempt';
 import { stepsOf, stepText } from '../script-text';
 import { filesOf } from './files';
 import type { LineProblem, Scenario, Side } from './model';
@@ -47,27 +46,20 @@ async function startOf(scenario: Scenario): Promise<World> {
   }
 }
 
-export interface Repair extends Attempt {
-  readonly steps: readonly ScriptStep[];
+export interface Repair extends Solution {
   /** The lines that fail. The others are played all the same. */
   readonly problems: readonly LineProblem[];
 }
 
 async function playRepair(start: World, script: string): Promise<Repair> {
   const steps = expandRanges(stepsOf(script), new Set(Object.keys(start.machines)));
-  const states = [start];
   const problems: LineProblem[] = [];
 
-  for (const step of steps) {
-    const result = await runStep(states.at(-1) as World, step);
-    states.push(result.world);
-    if (result.status === 0) continue;
-
-    const { message } = SCRIPTS.failed(step.command, result.status, firstOutputLine(result));
+  const attempt = await attemptOf([start], steps, (step, outcome) => {
+    const { message } = SCRIPTS.failed(step.command, outcome.status, firstOutputLine(outcome));
     problems.push({ part: 'repair', line: stepText(step), message });
-  }
-
-  return { ...(await attemptOf(states, [])), steps, problems };
+  });
+  return { ...attempt, steps, problems };
 }
 
 const repairs = new WeakMap<World, { readonly script: string; readonly repair: Promise<Repair> }>();

@@ -6,13 +6,19 @@ import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { valuesIn } from '../lab-yaml';
 import { type Attempt, attemptOf, someOf } from './attempt';
-import type { Waived } from './proposal';
+import type { Candidate } from './sift';
 
 interface RightAttempt extends Attempt {
   readonly file: string;
 }
 
-type Check = (attempt: Attempt) => boolean | Promise<boolean>;
+/** What the lab doesn't demand, so that the right attempt in `file` passes. */
+export interface Waived {
+  readonly file: string;
+  readonly text: Translated;
+}
+
+type Check = Candidate<Attempt>['isMetBy'];
 
 const NOT_CHECKED = { ko: '더 이상 검사하지 않습니다:', en: 'No longer checked:' };
 
@@ -68,10 +74,10 @@ export class RightAttempts {
   }
 
   /** Whether all of them meet a demand. If not, the author is told. */
-  async allow(demand: Translated, meets: Check): Promise<boolean> {
-    const file = await this.failing(meets);
-    if (file) this.waive(notChecked(file, demand));
+  readonly allows = async ({ text, isMetBy }: Pick<Candidate<Attempt>, 'text' | 'isMetBy'>): Promise<boolean> => {
+    const file = await this.failing(isMetBy);
+    if (file) this.waive(notChecked(file, text));
 
     return !file;
-  }
+  };
 }
