@@ -28,6 +28,11 @@ export class Instructor {
     return this.page.getByRole('group', { name: `Step ${number}`, exact: true });
   }
 
+  /** The row of the plan that has a step, with the buttons for its reading. */
+  rowOf(number: number) {
+    return this.page.locator('[data-doubted]').filter({ has: this.step(number) });
+  }
+
   async paste(exercise: string): Promise<void> {
     await this.page.goto('./studio.html');
     await this.button(/^Paste an exercise/).click();

@@ -44,8 +44,8 @@ test('an exercise is corrected in the six steps, keeps its corrections, and is p
       await instructor.button('Close').click();
     }
     await instructor.button('Steps').click();
-    await instructor.step(2).getByRole('button', { name: 'Run', exact: true }).click();
-    await instructor.step(2).getByRole('button', { name: 'web2' }).click();
+    await instructor.rowOf(2).getByRole('button', { name: 'Run', exact: true }).click();
+    await instructor.rowOf(2).getByRole('button', { name: 'web2' }).click();
     await instructor.waitForNotebook();
     await instructor.button('Confirm the plan').click();
   });
@@ -86,7 +86,7 @@ test('an exercise is corrected in the six steps, keeps its corrections, and is p
     await instructor.button('Check the plan').click();
     await instructor.button('Confirm the plan').click();
     await instructor.waitForNotebook();
-    await expect(instructor.step(3).getByRole('button', { pressed: true })).toHaveText(['Run', 'web2']);
+    await expect(instructor.rowOf(3).getByRole('button', { pressed: true })).toHaveText(['Run', 'web2']);
     await expect(page.locator('[data-saving=saved]')).toBeVisible();
 
     await page.reload();

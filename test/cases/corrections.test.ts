@@ -91,7 +91,7 @@ test('a correction is played from its own step, in the shells and the world that
 
   const again = await answer(
     { kind: 'reading', steps: [3], reading: { write: 'replace' } },
-    { kind: 'confirm', doubt: 'run' },
+    { kind: 'confirmPlan' },
     { kind: 'text', step: 4, text: 'cat note' },
   );
   expect(importer.worldBefore(3) === kept).toBe(true);

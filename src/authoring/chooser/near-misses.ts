@@ -60,7 +60,9 @@ const isPause = ({ machine, command }: ScriptStep) => machine === 'wait' || /^(s
 /** As many as can be graded with all trials while the author waits, and with a choice of node reversed too. */
 export function gradedNearMisses(solution: Solution, nodes: readonly string[]): NearMiss[] {
   const swaps = solution.steps.flatMap((step, at) =>
-    (isDirective(step) ? [] : withNodesSwapped(step, nodes)).map((instead): NearMiss => ({ kind: 'swap', at, instead })),
+    (isDirective(step) ? [] : withNodesSwapped(step, nodes)).map(
+      (instead): NearMiss => ({ kind: 'swap', at, instead }),
+    ),
   );
 
   return [...nearMissesOf(solution), ...swaps]
@@ -77,7 +79,11 @@ interface Judge {
 }
 
 /** Returns those that pass. */
-export async function tryNearMisses(solution: Solution, misses: readonly NearMiss[], judge: Judge): Promise<NearMiss[]> {
+export async function tryNearMisses(
+  solution: Solution,
+  misses: readonly NearMiss[],
+  judge: Judge,
+): Promise<NearMiss[]> {
   const { steps, states, end } = solution;
   const unnoticed: NearMiss[] = [];
   const neededSteps = new Set<number>();

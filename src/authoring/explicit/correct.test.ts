@@ -15,7 +15,7 @@ test.each<[string, string, Correction, string]>([
   [
     'blocks whose words agree join again',
     block('sh a ask=run', 'date') + block('sh a', 'id'),
-    { kind: 'confirm', doubt: 'run' },
+    { kind: 'confirmPlan' },
     block('sh a', 'date', 'id'),
   ],
   [

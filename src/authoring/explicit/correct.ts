@@ -165,12 +165,6 @@ export function corrected(markdown: string, correction: Correction): string {
   switch (correction.kind) {
     case 'reading':
       return rewritten(markdown, changedReading(correction));
-    case 'confirm':
-      return rewritten(markdown, (step) => {
-        const isMeant =
-          step.reading.doubts.includes(correction.doubt) && (correction.steps?.includes(step.index) ?? true);
-        return isMeant ? [{ ...step, reading: without(step.reading, correction.doubt) }] : undefined;
-      });
     case 'confirmPlan':
       return withConfirmedPlan(markdown);
     case 'text':

@@ -133,8 +133,6 @@ export interface ExplicitExercise {
 export type Correction =
   /** Also settles the doubts about what it sets. A field that is given as undefined is removed. */
   | { readonly kind: 'reading'; readonly steps: readonly number[]; readonly reading: Partial<Reading> }
-  /** "That is right", for some steps or for all with this doubt. */
-  | { readonly kind: 'confirm'; readonly doubt: Doubt; readonly steps?: readonly number[] }
   /** Accepts every reading, except how an existing file is written, which must be chosen. */
   | { readonly kind: 'confirmPlan' }
   | { readonly kind: 'text'; readonly step: number; readonly text: string }

@@ -125,7 +125,8 @@ export class GoalChooser {
   }
 
   async #notices(attempt: Attempt, { kind, at, change }: NearMiss): Promise<boolean> {
-    const isNoticed = (kind === 'option' && !(await this.#passesThoughWeaker(attempt))) || (await this.#cover(attempt, at));
+    const isNoticed =
+      (kind === 'option' && !(await this.#passesThoughWeaker(attempt))) || (await this.#cover(attempt, at));
     if (!change) this.#omissions.push({ at, attempt, noticedBy: await this.#firstMissed(attempt) });
     return isNoticed;
   }

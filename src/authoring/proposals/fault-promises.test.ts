@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { startWorld } from '../../lab/worlds/worlds';
 import { blankLab } from '../blank';
+import { RightAttempts } from '../chooser/right-attempts';
 import { runStep } from '../run-step';
 import { proposeForText } from './fault-promises';
 import { PromiseChooser } from './promises';
-import { RightAttempts } from '../chooser/right-attempts';
 
 const PAIR = 'after-practice-pair';
 

@@ -1,8 +1,8 @@
 /** Writes demanded entries as goals. */
 import { selectorIn } from '../../lab/grading/state';
 import { joined } from '../../text/translated';
-import { promptsFor } from '../script-text';
 import type { Attempt } from '../chooser/attempt';
+import { promptsFor } from '../script-text';
 import type { ChosenGoal } from './goal-of';
 import { sentencesFor } from './sentences';
 import { type Demanded, meetsEntry } from './state-chooser';

@@ -3,11 +3,11 @@ import { clustersOf } from '../../analysis/facts/clusters';
 import type { Lab } from '../../lab/format/model';
 import { findWeaknesses } from '../../lab/grading/weaknesses';
 import { joined } from '../../text/translated';
+import type { RightAttempts } from '../chooser/right-attempts';
 import { fieldsOf } from '../lab-yaml';
 import { intendedBans } from './bans';
 import type { Context } from './effect';
 import type { Proposed } from './proposal';
-import type { RightAttempts } from '../chooser/right-attempts';
 
 const NOW_ALLOWED = { ko: '이제 다음 약점을 허용합니다:', en: 'This weakness is now allowed:' };
 

@@ -4,8 +4,8 @@ import { inputsKept, jobOnNode, ownerNamed, rackNamed, type SoundChange } from '
 import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { attemptOf } from '../chooser/attempt';
-import { runStep } from '../run-step';
 import { isTrue } from '../chooser/observer';
+import { runStep } from '../run-step';
 import { DEMANDS, MESSAGES, OUTCOMES } from './messages';
 import type { Row, Scenario } from './model';
 import { isPuzzle } from './puzzle';

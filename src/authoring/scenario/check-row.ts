@@ -1,8 +1,8 @@
 /** Runs a check of the author's own on both clusters. */
 import { votersOf } from '../../analysis/stress/faults';
 import { asTranslated } from '../../text/translated';
-import { checksum } from '../explicit/checksum';
 import { passes } from '../chooser/observer';
+import { checksum } from '../explicit/checksum';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Outcome, OwnCheck, Row } from './model';
 import { type Subject, siftedAtRest } from './subject';

@@ -7,7 +7,7 @@ import { isTrue } from '../chooser/observer';
 import { sifted, type Verdict } from '../chooser/sift';
 import type { PlannedFault } from './common-faults';
 import { HAS_QUORUM } from './conditions';
-import { type FaultCandidate, candidatesFor, type Played, SAVED, savesFile } from './fault-demands';
+import { candidatesFor, type FaultCandidate, type Played, SAVED, savesFile } from './fault-demands';
 import { OUTCOMES } from './messages';
 import type { Outcome, Row } from './model';
 import { Run, WATCHED_MAX_S } from './run';

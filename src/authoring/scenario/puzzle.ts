@@ -18,13 +18,9 @@ const READS: Readonly<Record<Trace, RegExp | null>> = {
 export const agedTraces = ({ repair }: Scenario): Trace[] =>
   (Object.keys(READS) as Trace[]).filter((trace) => !READS[trace]?.test(repair));
 
-export function locksOf(scenario: Scenario): NonNullable<LabFile['locked']> {
-  if (!isDiscreet(scenario)) return ['diagnosis'];
-
-  // Whoever has to plug a cable back in must see it.
-  const needsFaults = /^fault#/m.test(scenario.repair);
-  return needsFaults ? ['diagnosis', 'why', 'stress'] : ['diagnosis', 'why', 'causes', 'stress'];
-}
+/** *Faults* still lists a pulled cable, so that students can plug it back in. */
+export const locksOf = (scenario: Scenario): NonNullable<LabFile['locked']> =>
+  isDiscreet(scenario) ? ['diagnosis', 'why', 'causes', 'stress'] : ['diagnosis'];
 
 /** What a client notices, what the ticket asks for in so many words, and the author's own checks. */
 const NOTICEABLE = /^(service|check)-|^(data|cleaned|approved)$/;

@@ -131,7 +131,9 @@ export function restCandidates(subject: Subject): RestCandidate[] {
   const { world, topology } = repaired;
   const voters = votersOf(repaired);
   const selectors = new Set(topology.primitives.map((primitive) => selectorOf(primitive, world)));
-  const running = [...selectors].flatMap((each) => (machineRunning(world, each) === undefined ? [] : { running: each }));
+  const running = [...selectors].flatMap((each) =>
+    machineRunning(world, each) === undefined ? [] : { running: each },
+  );
   const resources = running.length < selectors.size ? DEMANDS.neededResources : DEMANDS.resources;
   const ifClustered = (check: CheckFile) => (voters.length > 0 ? [check] : []);
 
@@ -147,7 +149,10 @@ export function restCandidates(subject: Subject): RestCandidate[] {
     ifChanged('protocol', DEMANDS.synchronous, protocolChecks(repaired), OUTCOMES.asynchronous),
     always('disks', DEMANDS.disks, diskChecks(repaired), OUTCOMES.noDisk),
     always('data', DEMANDS.data, dataChecks(subject), OUTCOMES.noData),
-    { ...always('fencing', DEMANDS.fenceable, ifClustered({ fenceable: 'all' }), OUTCOMES.unfenceable), isTelling: true },
+    {
+      ...always('fencing', DEMANDS.fenceable, ifClustered({ fenceable: 'all' }), OUTCOMES.unfenceable),
+      isTelling: true,
+    },
     ...services.flatMap((service) => [...placement(service, subject), takeoverChecks(service, repaired) ?? []].flat()),
   ];
 }

@@ -46,7 +46,9 @@ async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: r
   await tryNearMisses(subject.repair, gradedNearMisses(subject.repair, votersOf(subject.repaired)), {
     isWorthTrying: (miss) => openTo(miss).length > 0,
     async notices({ end }, miss) {
-      const undone = openTo(miss).filter(({ subject, key }) => valueIn(end, subject, key) === valueIn(start, subject, key));
+      const undone = openTo(miss).filter(
+        ({ subject, key }) => valueIn(end, subject, key) === valueIn(start, subject, key),
+      );
       if (undone.length > 0 && !(await failureIn(lab, end))) for (const change of undone) found.add(change);
 
       // A part of the step may leave other changes undone, so its parts are always tried.

@@ -28,10 +28,12 @@ export async function puzzleOf(cluster: Parameters<typeof practiceCluster>[0], d
   return { rows, scenario: withTests(recorded, rows) };
 }
 
-export async function headlineIn(world: World): Promise<string> {
+export async function viewIn(world: World) {
   await familyLoader.missing(world);
-  return sentenceOf(concealed(world, sceneViewOf(world, [], await runFullTrials(world))), 'en').title;
+  return concealed(world, sceneViewOf(world, [], await runFullTrials(world)));
 }
+
+export const headlineIn = async (world: World): Promise<string> => sentenceOf(await viewIn(world), 'en').title;
 
 export async function studentOf(scenario: Scenario) {
   const lab = readLab(null, studentEdition(filesOf(scenario)));

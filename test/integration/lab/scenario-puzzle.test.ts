@@ -3,8 +3,9 @@ import { withTests } from '../../../src/authoring/scenario/edit';
 import { filesOf, scenarioOf } from '../../../src/authoring/scenario/files';
 import type { ProofProgress } from '../../../src/authoring/scenario/model';
 import { proveScenario } from '../../../src/authoring/scenario/prove';
+import { tellingRows } from '../../../src/authoring/scenario/telling-rows';
 import { problemsOf } from '../../../src/lab/format/read-lab';
-import { headlineIn, puzzleOf, studentOf } from './puzzle';
+import { headlineIn, puzzleOf, studentOf, viewIn } from './puzzle';
 
 const TIMEOUT_MS = 180_000;
 const NODES = ['node1', 'node2', 'node3'];
@@ -63,6 +64,19 @@ for f in $(find pengine -name '*.bz2'); do bzcat $f | grep -cE '${TELLING.source
     const { start } = await studentOf(withTests({ ...puzzle.scenario, puzzle: { showsMore: true } }, puzzle.rows));
 
     expect(await headlineIn(start)).toBe("The service is up, but node1 and node2 can't be fenced");
+  });
+
+  it('is not named by the headline if the repair plugs a cable back in, which Faults still offers', async () => {
+    const cable = (plugged: boolean) => `fault# {kind: cable, machine: node3, nic: eth0, plugged: ${plugged}}\n`;
+    const recorded = { ...puzzle.scenario, damage: DAMAGE + cable(false), repair: REPAIR + cable(true) };
+    const { start } = await studentOf(withTests(recorded, []));
+
+    expect(await headlineIn(start)).toBe('The service is up, but something is wrong');
+    expect((await viewIn(start)).repairs).toMatchObject([{ kind: 'cable', machine: 'node3', plugged: true }]);
+  });
+
+  it('shows its author each kind of failure once', () => {
+    expect(tellingRows(puzzle.rows, NODES).map(({ id, broken }) => `${id}: ${broken.text.en}`)).toEqual([]);
   });
 
   it('gives the repair all points, and calls the cluster healthy', async () => {

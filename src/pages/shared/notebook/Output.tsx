@@ -3,7 +3,7 @@ import type { ExerciseStep } from '../../../authoring/explicit/model';
 import { useMessages } from '../../messages';
 import { useNotebookHost } from './context';
 import { notebookMessages } from './messages';
-import styles from './notebook.module.css';
+import styles from './Plan.module.css';
 
 const UNFOLDED_LINES = 6;
 

@@ -1,4 +1,3 @@
-import { useRef } from 'react';
 import { planOf } from '../../../authoring/explicit/plan';
 import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from './context';
@@ -11,11 +10,7 @@ import { usePlanMarks } from './use-plan-marks';
 
 const PLAN_ID = 'notebook-plan';
 
-export function focusPlan(): void {
-  const plan = document.getElementById(PLAN_ID);
-  plan?.setAttribute('open', '');
-  plan?.querySelector('summary')?.focus();
-}
+export const focusPlan = (): void => document.getElementById(PLAN_ID)?.focus();
 
 /** Sets what the text says beside what is done for it. Any guess may be wrong, so none is left out. */
 export function Plan() {
@@ -25,7 +20,6 @@ export function Plan() {
   const played = useNotebook((state) => state.played);
   const stage = useNotebook((state) => state.stage);
   const { gaps } = usePlanMarks();
-  const summary = useRef<HTMLElement>(null);
   if (!exercise) return null;
 
   const isPending = needsConfirmation(exercise);
@@ -35,14 +29,14 @@ export function Plan() {
 
   const confirm = () => {
     session.correct({ kind: 'confirmPlan' });
-    summary.current?.focus();
+    focusPlan();
   };
 
   return (
-    <details id={PLAN_ID} className={styles.plan} open={isPending} data-pending={isPending} aria-label={t.plan.title}>
-      <summary ref={summary}>
+    <fieldset className={styles.plan} data-pending={isPending} aria-label={t.plan.title}>
+      <p id={PLAN_ID} tabIndex={-1} className={styles.head}>
         <strong>{t.plan.title}</strong> · {isPending ? t.plan.question : t.plan.settled}
-      </summary>
+      </p>
       <p className={styles.advice}>{t.plan.advice}</p>
       <ol>
         {[...planOf(exercise.cells).entries()].map(([at, item]) => (
@@ -64,6 +58,6 @@ export function Plan() {
           )}
         </div>
       )}
-    </details>
+    </fieldset>
   );
 }

@@ -30,7 +30,7 @@ export function PlanParagraph({ item, isGap }: { item: PlanItem; isGap: boolean 
       </p>
       <div>
         {rowsOf(steps).map((row) => (
-          <PlanRow key={`${row[0].index} ${row[0].text}`} steps={row} />
+          <PlanRow key={row[0].index} steps={row} />
         ))}
         {steps.length === 0 && !isHeading && (
           <p className={styles.nothing} data-doubted={isGap}>

@@ -5,15 +5,13 @@ import { Choice } from './Choice';
 import { useNotebook, useNotebookHost } from './context';
 import { MachineChoice } from './MachineChoice';
 import { notebookMessages } from './messages';
-import { WrittenOutput } from './Output';
 import styles from './Plan.module.css';
 import type { Row } from './plan-rows';
-import { actionsFor, isPlayable, lacksEdit } from './readings';
+import { actionsFor } from './readings';
+import { Step } from './Step';
 import { type FormKind, StepForm } from './StepForm';
-import { StepLink } from './StepLink';
+import { focusStep } from './StepLink';
 import { usePlanMarks } from './use-plan-marks';
-
-const PREVIEW_LINES = 3;
 
 /** Some steps with one reading, each part of which changes with one click. */
 export function PlanRow({ steps }: { steps: Row }) {
@@ -34,8 +32,6 @@ export function PlanRow({ steps }: { steps: Row }) {
   const isUndecided = doubts.includes('write');
   const outputs = results[first.index]?.outputs ?? [];
   const found = node && outputs.length > 0 ? outputs.map(({ machine }) => machine) : machines;
-  const onlyLooks = own.every(({ index, reading }) => results[index]?.state === 'looked' && !reading.doubts.length);
-  const editor = own.find((step) => lacksEdit(step, results[step.index]));
 
   const change = (reading: Partial<Reading>) =>
     session.correct({ kind: 'reading', steps: own.map(({ index }) => index), reading });
@@ -44,8 +40,8 @@ export function PlanRow({ steps }: { steps: Row }) {
     row.current?.focus();
   };
   const closeForm = () => {
+    if (form) focusStep(form.step.index);
     setForm(undefined);
-    row.current?.focus();
   };
 
   return (
@@ -53,7 +49,7 @@ export function PlanRow({ steps }: { steps: Row }) {
       <div ref={row} tabIndex={-1} className={styles.row} data-doubted={marks.length > 0}>
         <div>
           {own.map((step) => (
-            <PlanStep key={step.index} step={step} />
+            <Step key={step.index} step={step} openForm={(kind) => setForm({ kind, step })} />
           ))}
         </div>
         <div className={styles.reading}>
@@ -68,21 +64,11 @@ export function PlanRow({ steps }: { steps: Row }) {
           {isRun && node && <p>{t.nodes[node]}</p>}
           {marks.includes('machines') && <p className={styles.reason}>{t.guessedMachine}</p>}
           {marks.includes('run') && <p className={styles.reason}>{t.guessedRun}</p>}
+          {marks.includes('shown') && <p className={styles.reason}>{file ? t.ask.file(file) : t.ask.run}</p>}
           {marks.includes('optional') && <p className={styles.reason}>{t.plan.optional}</p>}
-          {onlyLooks && <p>{t.plan.onlyLooks}</p>}
           {own.length > 1 && (
             <button type="button" className="quiet-button" onClick={split}>
               {t.plan.split}
-            </button>
-          )}
-          {!isPlayable(first) && (
-            <button type="button" className="quiet-button" onClick={() => setForm({ kind: 'edit', step: first })}>
-              {t.contents.file}…
-            </button>
-          )}
-          {editor && (
-            <button type="button" className="button" onClick={() => setForm({ kind: 'change', step: editor })}>
-              {t.forms.change}
             </button>
           )}
         </div>
@@ -98,34 +84,9 @@ export function PlanRow({ steps }: { steps: Row }) {
             />
           </div>
         )}
-        {form && <StepForm {...form} close={closeForm} />}
+        {form && <StepForm key={`${form.kind} ${form.step.index}`} {...form} close={closeForm} />}
       </div>
       {isSplit && others.map((step) => <PlanRow key={step.index} steps={[step]} />)}
     </>
-  );
-}
-
-function PlanStep({ step }: { step: ExerciseStep }) {
-  const t = useMessages(notebookMessages);
-  const error = useNotebook(({ results }) => results[step.index]?.error);
-  const undone = useNotebook(({ results, exercise }) =>
-    exercise?.settings.unconfirmed ? results[step.index]?.undoes : undefined,
-  );
-  const { file, user, orRoot, doubts } = step.reading;
-
-  // A command's first line is in its link.
-  const lines = [...step.text.split('\n'), ...step.input].slice(file ? 0 : 1);
-  const preview = lines.length > PREVIEW_LINES + 1 ? [...lines.slice(0, PREVIEW_LINES), '…'] : lines;
-
-  return (
-    <div className={styles.command} data-failed={error !== undefined}>
-      {step.comments.length > 0 && <p>{step.comments.join(' ')}</p>}
-      <StepLink step={step} />
-      {preview.length > 0 && <pre>{preview.join('\n')}</pre>}
-      {user && <p>{`${t.user}: ${orRoot ? t.orRoot(user) : user}`}</p>}
-      {undone !== undefined && <p className={styles.undoes}>{t.plan.undoes(undone + 1)}</p>}
-      {error && <p>{`${t.states.failed}: ${error}`}</p>}
-      {doubts.includes('run') && <WrittenOutput step={step} />}
-    </div>
   );
 }

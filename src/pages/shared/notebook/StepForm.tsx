@@ -4,7 +4,7 @@ import { useMessages } from '../../messages';
 import { useNotebookHost } from './context';
 import { FieldsForm } from './FieldsForm';
 import { notebookMessages } from './messages';
-import { stepsAround } from './passages';
+import { stepsAround } from './plan-rows';
 import { machinesAt } from './readings';
 import {
   addition,
@@ -39,7 +39,7 @@ export function StepForm({ kind, step, close }: { kind: FormKind; step: Exercise
     if (kind === 'edit') session.correct(...edits(step, initial, fields));
     else if (kind === 'file') session.correct(...replacement(block(), fields));
     else if (kind === 'change') session.correct(...changeInEditor(step, fields, isLab));
-    else session.correct(addition(step, fields, kind, isLab && step.form === 'sentence' && kind === 'after'));
+    else session.correct(addition(step, fields, kind));
   };
 
   return (

@@ -36,7 +36,7 @@ export function StepMenu({ step, openForm }: { step: ExerciseStep; openForm: (ki
     return { label: t.makeSetup, run: () => session.correct(...corrections), disabled: corrections.length === 0 };
   };
   const items = (): MenuItem[] => [
-    { label: t.forms.edit, run: () => openForm('edit'), disabled: form === 'sentence' },
+    { label: t.forms.edit, run: () => openForm('edit') },
     { label: t.forms.before, run: () => openForm('before') },
     { label: t.forms.after, run: () => openForm('after') },
     { label: t.openTerminal, run: () => openTerminal(index) },

@@ -32,7 +32,6 @@ const en = {
   writing: 'How the file is written',
   writes: { replace: 'Replace', append: 'Append', add: 'Add missing lines', settings: 'Change settings' },
   machines: 'Machines',
-  likewise: (first: number, last: number) => `Do the same for steps ${first}–${last}`,
   several: 'Several machines',
   allNodes: 'On all nodes',
   alsoOn: (machine: string) => `Also on ${machine}`,
@@ -51,7 +50,6 @@ const en = {
     advice:
       'The import can’t tell for sure what is a step, or where it runs. So compare your words with the steps beside them, in the unmarked rows too. Set a cleanup, an alternative or a bad example to Show only. Add a step where only words say what to do.',
     nothing: 'Nothing is run for this.',
-    onlyLooks: 'Changes nothing',
     undoes: (number: number) => `This undoes or replaces a change of step ${number}. Must every student do it?`,
     optional: 'If it runs, every student must do it. Is it optional?',
     add: 'Add a step',
@@ -63,16 +61,10 @@ const en = {
   ask: {
     run: 'Should the reader do this?',
     file: (path: string) => `Should the reader write this into ${path}?`,
-    sentence: 'This sentence has no command. Does it ask for something that no step does?',
-    block: 'Is this a file to write, or commands to run?',
     write: 'How should this text go into the existing file?',
   },
   guessedMachine: 'Where it runs is a guess.',
   guessedRun: 'Running it is a guess.',
-  no: 'No',
-  yesRun: 'Yes, run it',
-  noShow: 'No, only show it',
-  yesAdd: 'Yes, add the step…',
 
   more: (number: number) => `Edit step ${number}, or add one`,
   forms: {
@@ -140,7 +132,6 @@ const ko: typeof en = {
   writing: '파일을 쓰는 방식',
   writes: { replace: '덮어쓰기', append: '끝에 추가', add: '없는 줄만 추가', settings: '설정값 변경' },
   machines: '머신',
-  likewise: (first, last) => `${first}–${last}단계에도 적용`,
   several: '여러 머신',
   allNodes: '모든 노드에서',
   alsoOn: (machine) => `${machine} 추가`,
@@ -159,7 +150,6 @@ const ko: typeof en = {
     advice:
       '가져오기는 무엇이 단계인지, 어디에서 실행하는지 확실히 알지 못합니다. 강조되지 않은 행을 포함해 각 문장을 옆의 단계와 비교하십시오. 정리 작업, 다른 방법, 잘못된 예는 “표시만”으로 바꾸고, 글로만 설명한 작업에는 단계를 추가합니다.',
     nothing: '아무것도 실행하지 않습니다.',
-    onlyLooks: '바뀌는 것 없음',
     undoes: (number) => `${number}단계의 변경을 되돌리거나 덮어씁니다. 모든 학생이 해야 하는 작업입니까?`,
     optional: '실행하면 모든 학생이 해야 합니다. 선택 사항입니까?',
     add: '단계 추가',
@@ -171,16 +161,10 @@ const ko: typeof en = {
   ask: {
     run: '실제로 실행해야 하는 단계입니까?',
     file: (path) => `이 내용을 ${path} 파일에 써야 합니까?`,
-    sentence: '이 문장에는 명령이 없습니다. 어느 단계에도 없는 작업을 지시합니까?',
-    block: '파일에 쓸 내용이거나 실행할 명령입니까?',
     write: '이 내용을 기존 파일에 어떻게 써야 합니까?',
   },
   guessedMachine: '실행할 머신은 추측한 것입니다.',
   guessedRun: '실행 여부는 추측한 것입니다.',
-  no: '아니요',
-  yesRun: '예, 실행합니다',
-  noShow: '아니요, 표시만 합니다',
-  yesAdd: '예, 단계 추가…',
 
   more: (number) => `${number}단계 편집 또는 단계 추가`,
   forms: {

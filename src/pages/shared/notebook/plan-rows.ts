@@ -1,5 +1,6 @@
 import { isCommandStep } from '../../../authoring/explicit/commands';
-import type { ExerciseStep, ExplicitExercise } from '../../../authoring/explicit/model';
+import type { Cell, ExerciseStep, ExplicitExercise } from '../../../authoring/explicit/model';
+import { planOf } from '../../../authoring/explicit/plan';
 import { continued } from '../../../authoring/explicit/print';
 import { wordsOf } from '../../../authoring/explicit/words';
 
@@ -24,4 +25,10 @@ export function rowsOf(steps: readonly ExerciseStep[]): Row[] {
     else rows.push([step]);
   }
   return rows;
+}
+
+/** The steps that stand together with this one, without text between them. */
+export function stepsAround(cells: readonly Cell[], index: number): ExerciseStep[] {
+  const paragraph = planOf(cells).find(({ steps }) => steps.some((step) => step.index === index));
+  return paragraph?.steps.filter(({ form }) => form === 'block') ?? [];
 }

@@ -105,10 +105,9 @@ export class NotebookSession {
       const exercise = readExplicit(text);
       this.#remember();
 
-      // Confirming a guess changes no step, so the goals that are under way still apply.
+      // Confirming the plan changes no step, so the goals that are under way still apply.
       const isPlayed = ['building', 'done'].includes(this.state.stage);
-      if (isPlayed && corrections.every(({ kind }) => kind === 'confirm' || kind === 'confirmPlan'))
-        this.store.setState({ text, exercise });
+      if (isPlayed && corrections.every(({ kind }) => kind === 'confirmPlan')) this.store.setState({ text, exercise });
       else this.#start(text, exercise);
     } catch (error) {
       this.#options.onError(error);

@@ -9,7 +9,7 @@ const en = {
   wildcards: (file: string, max: number) => `the pattern ${file} has more than ${max} wildcards`,
   wildcardsCure: 'write it as several simpler patterns',
   tasks: {
-    noGoal: 'No step has a verify script. Replace the placeholder goal in lab.yaml, by hand or with Propose goals.',
+    noGoal: 'No step has a verify script. Replace the placeholder goal in lab.yaml.',
     unchecked: (steps: string) => `These steps have no verify script, and so no goal: ${steps}.`,
     noSolution: 'No command is marked {{exec}}. Write solution.sh.',
     disabled: (commands: string) =>
@@ -33,7 +33,7 @@ const ko: typeof en = {
   wildcards: (file, max) => `와일드카드가 ${max}개를 넘는 패턴입니다: ${file}`,
   wildcardsCure: '더 단순한 패턴으로 나누어 씁니다.',
   tasks: {
-    noGoal: 'verify 스크립트가 있는 단계가 없습니다. lab.yaml의 임시 목표를 직접 고치거나 목표 제안으로 바꾸십시오.',
+    noGoal: 'verify 스크립트가 있는 단계가 없습니다. lab.yaml의 임시 목표를 고치십시오.',
     unchecked: (steps) => `다음 단계는 verify 스크립트가 없어 목표가 없습니다: ${steps}`,
     noSolution: '{{exec}} 표시가 있는 명령이 없습니다. solution.sh를 작성하십시오.',
     disabled: (commands) =>

@@ -4,6 +4,7 @@ import { scenarioOfBuilt } from '../../../authoring/scenario/edit';
 import { useMessages } from '../../messages';
 import { NotebookContext } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
+import { Plan } from '../../shared/notebook/Plan';
 import { Status } from '../../shared/notebook/Status';
 import type { NotebookSession } from '../../shared/notebook/session';
 import { useSettings } from '../../shared/state/settings';
@@ -18,8 +19,8 @@ import { openExerciseStep, readEditedText, useDraftSession, withoutExercise } fr
 import { GoalsStep } from './GoalsStep';
 import { MachinesStep, SetupStep } from './MachinesStep';
 import { exerciseMessages } from './messages';
-import { PlanStep } from './PlanStep';
 import { type Obstacle, obstacleOf } from './readiness';
+import { Sheet } from './Sheet';
 import { StepTerminal } from './StepTerminal';
 import { TextStep } from './TextStep';
 
@@ -66,7 +67,12 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
     if (step === 'cluster') return <MachinesStep />;
     if (step === 'damage') return <SetupStep />;
     if (terminalAt !== undefined) return <StepTerminal step={terminalAt} close={closeTerminal} />;
-    if (step === 'repair') return <PlanStep />;
+    if (step === 'repair')
+      return (
+        <Sheet title={t.whichCommands}>
+          <Plan />
+        </Sheet>
+      );
 
     // The goals stay in view while a tick has them built again.
     if (obstacle && !(step === 'test' && obstacle === 'busy' && state.lab))

@@ -13,13 +13,13 @@ import { useDraft } from '../drafts/draft';
 import { AddCheck } from '../scenario/AddCheck';
 import { RemoveButton } from '../scenario/RemoveButton';
 import { useStepMessages } from '../scenario/use-step-messages';
+import { Watch } from '../scenario/Watch';
 import { buildAgain, useDraftSession } from './draft-session';
 import styles from './exercise.module.css';
 import { GoalRow } from './GoalRow';
 import { changeGoal, setListed } from './grading';
 import { exerciseMessages } from './messages';
 import { Sheet } from './Sheet';
-import { WatchPromise } from './WatchPromise';
 
 /** The goals and promises that the exercise's commands achieve, and all that they leave unchecked. */
 export function GoalsStep({ scenario }: { scenario: Scenario }) {
@@ -50,7 +50,7 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
 
   const groups: OwnCheck['on'][] = nodes.length > 1 ? ['nodes'] : [];
   if (opened === 'check') return <AddCheck groups={groups} machines={session.state.machines} add={add} close={close} />;
-  if (opened) return <WatchPromise scenario={scenario} picture={opened} close={close} />;
+  if (opened) return <Watch scenario={scenario} fault={opened} close={close} />;
 
   const tools = (
     <button type="button" className="button" onClick={() => open('check')}>

@@ -86,14 +86,8 @@ export function StepTerminal({ step, close }: { step: number; close: () => void 
     return [{ kind: 'settings', settings: { before } }];
   });
 
-  const back = (
-    <button type="button" className="button" onClick={close}>
-      {t.backToPlan}
-    </button>
-  );
-
   return (
-    <Screen title={t.terminalBefore(step + 1)} tools={back}>
+    <Screen title={t.terminalBefore(step + 1)} back={{ label: t.backToPlan, close }}>
       {isOpen ? (
         <div className={styles.bench}>
           <MachineTerminals>

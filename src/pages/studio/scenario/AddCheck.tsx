@@ -25,14 +25,8 @@ export function AddCheck({ groups, machines, add, close }: Props) {
     close();
   };
 
-  const back = (
-    <button type="button" className="button" onClick={close}>
-      {backToTests}
-    </button>
-  );
-
   return (
-    <Screen title={t.title} tools={back}>
+    <Screen title={t.title} back={{ label: backToTests, close }}>
       <form className={styles.check} action={submit}>
         <label htmlFor="check-text">{t.text}</label>
         <input id="check-text" name="text" required pattern=".*\S.*" autoComplete="off" placeholder={t.textExample} />

@@ -26,14 +26,8 @@ export function AddFault({ close }: { close: () => void }) {
   );
   const loaded = useRecording('repair', add);
 
-  const back = (
-    <button type="button" className="button" onClick={close}>
-      {t.backToTests}
-    </button>
-  );
-
   return (
-    <Screen title={t.whichFault} tools={back}>
+    <Screen title={t.whichFault} back={{ label: t.backToTests, close }}>
       {loaded === null ? (
         <Waiting text={t.preparing} />
       ) : (

@@ -8,11 +8,13 @@ interface Props {
   readonly title: string;
   /** Beside the title. */
   readonly tools?: ReactNode;
+  /** Leaves a screen that was opened from a step. */
+  readonly back?: { readonly label: string; readonly close: () => void };
   readonly children?: ReactNode;
 }
 
 /** The frame of a step. Its title takes the focus, so that the keyboard goes on from there. */
-export function Screen({ title, tools, children }: Props) {
+export function Screen({ title, tools, back, children }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
 
   useEffect(() => {
@@ -27,6 +29,11 @@ export function Screen({ title, tools, children }: Props) {
           {title}
         </h2>
         {tools}
+        {back && (
+          <button type="button" className="button" onClick={back.close}>
+            {back.label}
+          </button>
+        )}
       </header>
       {children}
     </section>

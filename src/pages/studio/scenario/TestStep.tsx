@@ -1,6 +1,7 @@
 import { useCallback, useState } from 'react';
 import { chosenOf, withCheck } from '../../../authoring/scenario/edit';
 import type { OwnCheck, Row, Scenario } from '../../../authoring/scenario/model';
+import { tellingRows } from '../../../authoring/scenario/telling-rows';
 import { useTranslate } from '../../messages';
 import { AddCheck } from './AddCheck';
 import { AddFault } from './AddFault';
@@ -12,9 +13,6 @@ import type { ComparisonState } from './use-comparison';
 import { useStepMessages } from './use-step-messages';
 import { Waiting } from './Waiting';
 import { Watch } from './Watch';
-
-/** What the author added stays in sight, even if it ends as before. */
-const isShown = ({ group, fault, check }: Row) => group === 'differs' || group === 'worse' || Boolean(fault ?? check);
 
 const addCheck = (check: OwnCheck) => changeScenario((scenario) => withCheck(scenario, check));
 
@@ -28,12 +26,12 @@ export function TestStep({ scenario, comparison, progress, error }: { scenario: 
   if (opened === 'faults') return <AddFault close={close} />;
   if (opened === 'check')
     return <AddCheck groups={['service', 'nodes']} machines={scenario.cluster.machines} add={addCheck} close={close} />;
-  if (opened) return <Watch scenario={scenario} row={opened} close={close} />;
+  if (opened) return <Watch scenario={scenario} fault={opened} close={close} />;
   if (error) return <Screen title={t.notCompared}>{error}</Screen>;
 
   const rows = (comparison ?? progress)?.rows ?? [];
-  const shown = rows.filter(isShown);
-  const folded = rows.filter((row) => !isShown(row));
+  const shown = tellingRows(rows, scenario.cluster.machines);
+  const folded = rows.filter((row) => !shown.includes(row));
   const tested = folded.filter((row) => chosenOf(scenario, row).length > 0);
 
   const list = (listed: readonly Row[]) => (

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import type { Row, Scenario, Side } from '../../../authoring/scenario/model';
+import type { Row, RowPicture, Scenario, Side } from '../../../authoring/scenario/model';
 import { frameAt, type Recording, unpackFrames } from '../../../engine/figures/recording';
 import { useMessages, useTranslate } from '../../messages';
 import { TimeStrip } from '../../shared/ui/TimeStrip';
@@ -20,11 +20,18 @@ const RATE = 2;
 
 type Films = Readonly<Record<Side, Recording>>;
 
+interface Props {
+  readonly scenario: Scenario;
+  /** A promise has no row, since it is tried on every node. Its kind of fault is played on the one that serves. */
+  readonly fault: Row | RowPicture;
+  readonly close: () => void;
+}
+
 /** One fault on both clusters, side by side. */
-export function Watch({ scenario, row, close }: { scenario: Scenario; row: Row; close: () => void }) {
+export function Watch({ scenario, fault, close }: Props) {
   const t = useStepMessages();
   const translate = useTranslate();
-  const [films, setFilms] = useState<Films>();
+  const [played, setPlayed] = useState<{ row: Row; films: Films }>();
 
   useEffect(() => {
     const fail = (error: unknown) => {
@@ -32,21 +39,20 @@ export function Watch({ scenario, row, close }: { scenario: Scenario; row: Row; 
       close();
     };
     return runInWorker(async (calls) => {
+      const row = typeof fault === 'string' ? await calls.commonRow(scenario, fault) : fault;
+      if (!row) return fail(t.notCompared);
+
       const broken = await calls.watchScenario(scenario, row, 'broken');
       const repaired = await calls.watchScenario(scenario, row, 'repaired');
-      setFilms({ broken, repaired });
+      setPlayed({ row, films: { broken, repaired } });
     }, fail);
-  }, [scenario, row, close]);
+  }, [scenario, fault, close, t]);
 
-  const back = (
-    <button type="button" className="button" onClick={close}>
-      {t.backToTests}
-    </button>
-  );
+  const name = typeof fault === 'string' ? played?.row.name : fault.name;
 
   return (
-    <Screen title={translate(row.name)} tools={back}>
-      {films ? <Player row={row} films={films} /> : <Waiting text={t.preparing} />}
+    <Screen title={name ? translate(name) : t.comparing} back={{ label: t.backToTests, close }}>
+      {played ? <Player {...played} /> : <Waiting text={t.preparing} />}
     </Screen>
   );
 }

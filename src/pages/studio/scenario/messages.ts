@@ -57,7 +57,7 @@ const en = {
   notCompared: 'The clusters couldn’t be compared',
   sides: { broken: 'Broken', repaired: 'Repaired' },
   unchanged: (count: number, tested: number) =>
-    `${count} more end as before. Students must still pass ${tested} of them.`,
+    `${count} more end as before, or like one above. Students must still pass ${tested} of them.`,
   mustAchieve: 'Students must achieve:',
   ownFault: (fault: string) => `Your fault: ${fault}`,
   watch: (fault: string) => `Watch: ${fault}`,
@@ -180,7 +180,8 @@ const ko: typeof en = {
   played: (done, of) => `${of}개 중 ${done}개 완료`,
   notCompared: '두 클러스터를 비교하지 못했습니다',
   sides: { broken: '복구 전', repaired: '복구 후' },
-  unchanged: (count, tested) => `나머지 ${count}개는 결과가 같습니다. 그중 ${tested}개는 학생도 통과해야 합니다.`,
+  unchanged: (count, tested) =>
+    `나머지 ${count}개는 결과가 그대로이거나 위와 비슷합니다. 그중 ${tested}개는 학생도 통과해야 합니다.`,
   mustAchieve: '학생이 달성할 조건:',
   ownFault: (fault) => `직접 주입한 장애: ${fault}`,
   watch: (fault) => `재생: ${fault}`,

@@ -2,7 +2,6 @@ import { useEffect, useMemo, useRef } from 'react';
 import { corrected } from '../../../../authoring/explicit/correct';
 import { fieldsOf } from '../../../../authoring/lab-yaml';
 import { useMessages } from '../../../messages';
-import { Cells } from '../../../shared/notebook/Cells';
 import { connectNotebook } from '../../../shared/notebook/connect';
 import { NotebookContext } from '../../../shared/notebook/context';
 import notebook from '../../../shared/notebook/notebook.module.css';
@@ -64,7 +63,6 @@ export default function GuideNotebook({ close }: { close: () => void }) {
       <div className={`${notebook.notebook} ${styles.notebook}`}>
         <div>
           <Plan />
-          <Cells />
         </div>
         <div className={`${notebook.summary} ${styles.status}`}>
           <button type="button" ref={back} className="button primary" onClick={close}>

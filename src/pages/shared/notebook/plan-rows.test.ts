@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readExplicit } from '../../../authoring/explicit/read';
-import { passagesOf, stepsAround } from './passages';
+import { stepsAround } from './plan-rows';
 
 const { cells } = readExplicit(
   [
@@ -15,15 +15,6 @@ const { cells } = readExplicit(
     'The end.',
   ].join('\n'),
 );
-
-test('a command in a list item follows that whole item', () => {
-  expect(passagesOf(cells).map(({ prose, step }) => [prose.trim(), step?.text])).toEqual([
-    [expect.stringMatching(/^- First.*and wait\.$/s), 'touch a'],
-    ['- Second:', 'touch b'],
-    ['', 'touch c'],
-    ['The end.', undefined],
-  ]);
-});
 
 test('a block that a correction has split still counts as one', () => {
   expect(stepsAround(cells, 2).map(({ text }) => text)).toEqual(['touch b', 'touch c']);
