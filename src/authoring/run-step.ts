@@ -1,5 +1,6 @@
 import { isIdle } from '../analysis/facts/clusters';
 import { entryOf } from '../kernel/records';
+import { worldsDiffer } from '../lab/grading/world-difference';
 import type { CommandResult } from '../shell/command';
 import { Sandbox } from '../simulation/scripts/sandbox';
 import { isDirective } from '../simulation/scripts/script';
@@ -39,6 +40,10 @@ export async function afterIdling(world: World, millis: number): Promise<World> 
   await copy.wait(millis);
   return copy.world;
 }
+
+/** Whether a step has changed more than the time that it took would have. */
+export const hasEffect = async (before: World, after: World, command?: string): Promise<boolean> =>
+  after !== before && worldsDiffer(after, await afterIdling(before, after.now - before.now), command);
 
 const POLL_MS = 5_000;
 const REST_MAX_MS = 120_000;

@@ -1,11 +1,10 @@
 import { isIdle } from '../../analysis/facts/clusters';
 import { entryOf } from '../../kernel/records';
-import { worldsDiffer } from '../../lab/grading/world-difference';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import type { Reading } from '../explicit/model';
 import { IMPORT } from '../messages';
-import { afterIdling, atRest, type Outcome, runStep } from '../run-step';
+import { afterIdling, atRest, hasEffect, type Outcome, runStep } from '../run-step';
 import type { Step } from '../script-text';
 import { accountError } from './accounts';
 import { type Command, editedFile } from './command';
@@ -55,9 +54,6 @@ export function waitBetween(world: World, later: World): Step[] {
   const seconds = Math.round((later.now - world.now) / 1000);
   return seconds > 0 ? [{ machine: 'wait', user: 'root', command: String(seconds) }] : [];
 }
-
-export const hasEffect = async (before: World, { command }: Step, { world }: Outcome): Promise<boolean> =>
-  world !== before && worldsDiffer(world, await afterIdling(before, world.now - before.now), command);
 
 async function outcomeOf(world: World, step: Step): Promise<Outcome> {
   const outcome = await runStep(world, step);
@@ -118,7 +114,7 @@ class Typist {
 
   async #patiently(step: Step, outcome: Outcome): Promise<{ outcome: Outcome; isLook: boolean }> {
     const { world } = this;
-    const isLook = !(await hasEffect(world, step, outcome));
+    const isLook = !(await hasEffect(world, outcome.world, step.command));
     const isFinal = outcome.status === 0 ? !isLook || isIdle(world) : this.action === 'fails';
     if (isFinal) return { outcome, isLook };
 
@@ -127,7 +123,7 @@ class Typist {
     if ((again.status === 0) === (this.action === 'fails')) return { outcome, isLook };
 
     this.waitUntil(later);
-    return { outcome: again, isLook: !(await hasEffect(later, step, again)) };
+    return { outcome: again, isLook: !(await hasEffect(later, again.world, step.command)) };
   }
 
   get state(): StepResult['state'] {

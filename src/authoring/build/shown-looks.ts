@@ -6,10 +6,9 @@ import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { isCommandStep } from '../explicit/commands';
 import type { ExerciseStep } from '../explicit/model';
-import { TIMED_OUT } from '../run-step';
+import { hasEffect, TIMED_OUT } from '../run-step';
 import type { Step } from '../script-text';
 import { editedFile } from './command';
-import { hasEffect } from './play-step';
 import { SETS_UP_SHELL, WATCHES } from './script-form';
 
 /** A look is quick. A command that needs more time or work than this keeps its mark. */
@@ -19,8 +18,7 @@ const LOOK_MAX_TURNS = 3_000;
 const WRITES_FILE = />(?![>&]| *\/dev\/null)/;
 const SEVERAL_COMMANDS = /[;\n]|&&|\|\|/;
 
-async function tryLook(world: World, step: Step): Promise<boolean> {
-  const { machine, user, command } = step;
+async function tryLook(world: World, { machine, user, command }: Step): Promise<boolean> {
   if (entryOf(world.machines, machine)?.power !== 'running') return false;
 
   const copy = new Sandbox(world, { turns: LOOK_MAX_TURNS }).headless();
@@ -29,7 +27,7 @@ async function tryLook(world: World, step: Step): Promise<boolean> {
     const hasWorked = result.status === 0 || (result.status === TIMED_OUT && WATCHES.test(command));
 
     // A silent command may have changed nothing only because an earlier step was misread.
-    return hasWorked && result.stdout !== '' && !(await hasEffect(world, step, { ...result, world: copy.world }));
+    return hasWorked && result.stdout !== '' && !(await hasEffect(world, copy.world, command));
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return false;

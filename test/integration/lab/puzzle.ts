@@ -5,6 +5,7 @@ import { filesOf } from '../../../src/authoring/scenario/files';
 import type { Scenario } from '../../../src/authoring/scenario/model';
 import { concealed } from '../../../src/engine/feeds/concealment';
 import { runFullTrials } from '../../../src/engine/feeds/full-trials';
+import { Projector } from '../../../src/engine/feeds/projector';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
 import { readLab } from '../../../src/lab/format/read-lab';
 import { studentEdition } from '../../../src/lab/format/student-edition';
@@ -30,7 +31,8 @@ export async function puzzleOf(cluster: Parameters<typeof practiceCluster>[0], d
 
 export async function viewIn(world: World) {
   await familyLoader.missing(world);
-  return concealed(world, sceneViewOf(world, [], await runFullTrials(world)));
+  const repairs = new Projector(() => {}).repairs(world);
+  return concealed(world, { ...sceneViewOf(world, [], await runFullTrials(world)), repairs });
 }
 
 export const headlineIn = async (world: World): Promise<string> => sentenceOf(await viewIn(world), 'en').title;

@@ -76,7 +76,11 @@ for f in $(find pengine -name '*.bz2'); do bzcat $f | grep -cE '${TELLING.source
   });
 
   it('shows its author each kind of failure once', () => {
-    expect(tellingRows(puzzle.rows, NODES).map(({ id, broken }) => `${id}: ${broken.text.en}`)).toEqual([]);
+    expect(tellingRows(puzzle.rows, NODES).map(({ id, broken }) => `${id}: ${broken.text.en}`)).toEqual([
+      'power-node1: node2 goes off',
+      "at-rest: Fencing doesn't work",
+      'cut-node1: Both nodes go off',
+    ]);
   });
 
   it('gives the repair all points, and calls the cluster healthy', async () => {

@@ -1,9 +1,8 @@
 /** Replays a recording as the prover will, to learn which of its lines belong in a script. */
 import { isRepair } from '../../../authoring/recorded-faults';
-import { afterIdling, atRest, runStep, TIMED_OUT } from '../../../authoring/run-step';
+import { afterIdling, atRest, hasEffect, runStep, TIMED_OUT } from '../../../authoring/run-step';
 import type { Step } from '../../../authoring/script-text';
 import type { Fault } from '../../../faults/fault';
-import { worldsDiffer } from '../../../lab/grading/world-difference';
 import type { World } from '../../../world/world';
 import { editSummary } from './edit-summary';
 import type { RecordedStep } from './recorder';
@@ -122,9 +121,6 @@ async function repairsSomething(before: World, after: World): Promise<boolean> {
   const equipment = ({ faults, rack }: World) => JSON.stringify([faults, rack]);
   return equipment(before) !== equipment(after) || (await hasEffect(before, after));
 }
-
-const hasEffect = async (before: World, after: World, command?: string) =>
-  after !== before && worldsDiffer(after, await afterIdling(before, after.now - before.now), command);
 
 async function typed(world: World, recorded: RecordedStep, waited: number): Promise<Played> {
   const { step, done } = await attempt(world, recorded, waited);
