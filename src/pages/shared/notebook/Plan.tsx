@@ -1,4 +1,5 @@
-import { planOf } from '../../../authoring/explicit/plan';
+import type { ExplicitExercise } from '../../../authoring/explicit/model';
+import { type PlanItem, planOf } from '../../../authoring/explicit/plan';
 import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from './context';
 import { notebookMessages } from './messages';
@@ -11,6 +12,10 @@ import { usePlanMarks } from './use-plan-marks';
 const PLAN_ID = 'notebook-plan';
 
 export const focusPlan = (): void => document.getElementById(PLAN_ID)?.focus();
+
+/** A sentence that seems to ask for work has no row, so its paragraph bears its mark. */
+const hasOpenSentence = (item: PlanItem, { steps }: ExplicitExercise) =>
+  steps.some(({ line, reading }) => line >= item.line && line <= item.lastLine && reading.doubts.length > 0);
 
 /** Sets what the text says beside what is done for it. Any guess may be wrong, so none is left out. */
 export function Plan() {
@@ -40,7 +45,7 @@ export function Plan() {
       <p className={styles.advice}>{t.plan.advice}</p>
       <ol>
         {[...planOf(exercise.cells).entries()].map(([at, item]) => (
-          <PlanParagraph key={at} item={item} isGap={gaps.includes(item.line)} />
+          <PlanParagraph key={at} item={item} isGap={gaps.includes(item.line) || hasOpenSentence(item, exercise)} />
         ))}
       </ol>
       {isPending && (

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { type ExerciseStep, type Reading, WRITE_MODES } from '../../../authoring/explicit/model';
+import { type Reading, WRITE_MODES } from '../../../authoring/explicit/model';
 import { useMessages } from '../../messages';
 import { Choice } from './Choice';
 import { useNotebook, useNotebookHost } from './context';
@@ -9,8 +9,6 @@ import styles from './Plan.module.css';
 import type { Row } from './plan-rows';
 import { actionsFor } from './readings';
 import { Step } from './Step';
-import { type FormKind, StepForm } from './StepForm';
-import { focusStep } from './StepLink';
 import { usePlanMarks } from './use-plan-marks';
 
 /** Some steps with one reading, each part of which changes with one click. */
@@ -20,7 +18,6 @@ export function PlanRow({ steps }: { steps: Row }) {
   const results = useNotebook((state) => state.results);
   const allMarks = usePlanMarks().steps;
   const [isSplit, setSplit] = useState(false);
-  const [form, setForm] = useState<{ kind: FormKind; step: ExerciseStep }>();
   const row = useRef<HTMLDivElement>(null);
 
   const [first, ...others] = steps;
@@ -39,17 +36,13 @@ export function PlanRow({ steps }: { steps: Row }) {
     setSplit(true);
     row.current?.focus();
   };
-  const closeForm = () => {
-    if (form) focusStep(form.step.index);
-    setForm(undefined);
-  };
 
   return (
     <>
       <div ref={row} tabIndex={-1} className={styles.row} data-doubted={marks.length > 0}>
         <div>
           {own.map((step) => (
-            <Step key={step.index} step={step} openForm={(kind) => setForm({ kind, step })} />
+            <Step key={step.index} step={step} />
           ))}
         </div>
         <div className={styles.reading}>
@@ -84,7 +77,6 @@ export function PlanRow({ steps }: { steps: Row }) {
             />
           </div>
         )}
-        {form && <StepForm key={`${form.kind} ${form.step.index}`} {...form} close={closeForm} />}
       </div>
       {isSplit && others.map((step) => <PlanRow key={step.index} steps={[step]} />)}
     </>

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { ExerciseStep } from '../../../authoring/explicit/model';
 import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from './context';
@@ -7,23 +8,28 @@ import { Output, WrittenOutput } from './Output';
 import { Placeholders } from './Placeholders';
 import styles from './Plan.module.css';
 import { isPlayable, lacksEdit } from './readings';
-import type { FormKind } from './StepForm';
-import { stepId } from './StepLink';
+import { type FormKind, StepForm } from './StepForm';
+import { focusStep, stepId } from './StepLink';
 import { StepMenu } from './StepMenu';
 
 /** A command or a file's text, with what it printed and the ways to correct it. */
-export function Step({ step, openForm }: { step: ExerciseStep; openForm: (kind: FormKind) => void }) {
+export function Step({ step }: { step: ExerciseStep }) {
   const t = useMessages(notebookMessages);
   const { openTerminal } = useNotebookHost();
   const { index, text, comments, input, reading } = step;
   const result = useNotebook(({ results }) => results[index]);
   const isCurrent = useNotebook(({ played }) => index < played);
   const undone = useNotebook(({ exercise }) => (exercise?.settings.unconfirmed ? result?.undoes : undefined));
+  const [form, openForm] = useState<FormKind>();
 
   const state = (isCurrent && result?.state) || 'waiting';
   const hasFailed = result?.state === 'failed';
   const needsEdit = lacksEdit(step, result);
 
+  const closeForm = () => {
+    openForm(undefined);
+    focusStep(index);
+  };
   const button = (label: string, run: () => void) => (
     <button type="button" className="button" onClick={run}>
       {label}
@@ -54,6 +60,7 @@ export function Step({ step, openForm }: { step: ExerciseStep; openForm: (kind: 
         {!isPlayable(step) && button(`${t.contents.file}…`, () => openForm('edit'))}
       </div>
       {(reading.action === 'show' || hasFailed) && <Placeholders step={step} />}
+      {form && <StepForm key={`${form} ${text}`} kind={form} step={step} close={closeForm} />}
     </fieldset>
   );
 }
