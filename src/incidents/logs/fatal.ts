@@ -4,7 +4,7 @@ const WORDINGS = [
   /Kernel panic|BUG: soft lockup|do_exit: Rebooting system|Fatal error ?:/,
   /Unrelated data, aborting|Split-Brain detected but unresolved|I shall become SyncTarget, but|peer's disk size is too small/,
   /Authentication of peer failed|incompatible \S+ settings|Can only connect to data with|ambiguous node id|Local IO failed/,
-  /Multiple primaries not allowed|EXT4-fs error|^\w+: Unknown parameter '/,
+  /Different (?:verify|csums)-alg settings|Multiple primaries not allowed|EXT4-fs error|^\w+: Unknown parameter '/,
   /Filesystem has been shut down|Shutting down filesystem|Remounting filesystem read-only|Aborting journal on/,
   /fsid=\S+ (?:fatal: |File system withdrawn)|Invalidating snapshot|device-mapper: table: |VFS: Can't find|Can't open blockdev/,
   /Invalid superblock magic|kernel_bind\(\) failed|for APTPL metadata failed|Detected NON_EXISTENT_LUN|has no server available/,

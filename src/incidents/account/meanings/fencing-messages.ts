@@ -73,6 +73,12 @@ export const fencingMeanings = [
     ko: 'DRBD 사본 사이에 공통된 이력이 없습니다. create-md 후 양쪽을 강제로 primary로 만들면 이렇게 됩니다. 디스크가 맞는지 확인하고 양쪽을 백업한 뒤, 데이터를 버릴 쪽의 메타데이터를 다시 만드십시오.',
   },
   {
+    pattern:
+      /Different (?:verify|csums)-alg settings|incompatible (?:protocol|after-sb-\dpri|allow-two-primaries|data-integrity-alg) settings/,
+    en: 'The DRBD peers refused each other, because the setting that this line names differs between them. Compare "drbdadm dump" on both, make it equal, and run "drbdadm adjust".',
+    ko: '이 줄에 나온 설정이 서로 달라 DRBD가 연결을 거부했습니다. 양쪽의 "drbdadm dump"를 비교해 설정을 맞추고 "drbdadm adjust"를 실행하십시오.',
+  },
+  {
     pattern: /Refusing to be Primary while peer is not outdated/,
     en: 'The fencing policy of DRBD forbids a promotion until the lost peer is known to be outdated. Check that the fence-peer handler is set, and how it exited.',
     ko: 'DRBD의 펜싱 정책은 연결이 끊긴 상대가 Outdated로 확인될 때까지 승격을 거부합니다. fence-peer 핸들러의 설정과 종료 코드를 확인하십시오.',
@@ -110,7 +116,7 @@ export const fencingMeanings = [
   },
   {
     pattern: /PingAck did not arrive in time|conn\( \w+ -> (?:NetworkFailure|BrokenPipe|Timeout) /,
-    unlessAfter: /Split-Brain detected|Unrelated data/,
+    unlessAfter: /Split-Brain detected|Unrelated data|(?:Different|incompatible) \S+ settings/,
     en: 'DRBD’s connection to its peer broke. Check the peer and the replication network.',
     ko: 'DRBD와 상대 노드의 연결이 끊겼습니다. 상대 노드와 복제 네트워크를 확인하십시오.',
   },
