@@ -1,3 +1,4 @@
+import type { Fault } from '../faults/fault';
 import { entryOf } from '../kernel/records';
 import { Cluster, ClusterError } from '../library';
 import { applyChance } from '../search/chance';
@@ -10,7 +11,13 @@ import type { Entry } from './transcript';
 
 type EntryOf<Kind> = Extract<Entry, { kind: Kind }>;
 
+const WEAK_LINK =
+  'a lossy or slow link shows what can happen, but not how often: real clusters can fail less often than this one';
+
 export const seconds = (ms: number) => Math.round(ms) / 1000;
+
+const isWeakLink = (fault: Fault) =>
+  fault.kind === 'link' && !fault.cut && fault.loss !== 100 && Boolean(fault.loss || fault.delay);
 
 /** Plays a transcript on the library's cluster. Only the lines that repeat a search's finding need the simulation itself. */
 export class TranscriptPlayer {
@@ -60,6 +67,7 @@ export class TranscriptPlayer {
   async #inject({ fault }: EntryOf<'fault'>): Promise<object> {
     try {
       await this.cluster.inject(fault);
+      if (isWeakLink(fault)) process.stderr.write(`quorate: ${WEAK_LINK}\n`);
       return {};
     } catch (error) {
       if (!(error instanceof ClusterError)) throw error;

@@ -110,3 +110,14 @@ test.each([
   const { status, verdict } = await check('a.md', `~~~sh ash ${word}\ndate\n~~~`);
   expect([status, verdict]).toEqual([1, `/a.md:2: ${message}`]);
 });
+
+test.each([
+  ['loss: 20', true],
+  ['delay: 700', true],
+  ['cut: true', false],
+])('a link with %s warns that its odds are not real: %s', async (how, warns) => {
+  const { status, stderr } = await check('link.txt', `fault# {kind: link, from: node1, to: node2, ${how}}\n`);
+
+  expect(status).toBe(0);
+  expect(stderr.includes('but not how often')).toBe(warns);
+});
