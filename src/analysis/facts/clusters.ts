@@ -22,14 +22,18 @@ export interface ClusterNode {
 
 export const shortName = (name: string): string => name.replace(/\..*/, '');
 
+/** Debian's package starts such a cluster of one, and calls its node `node1` on every machine. */
+const isOnLoopback = ({ corosync }: Machine) => corosync?.localAddresses[0] === '127.0.0.1';
+
 /** The machine behind a node name or machine name. */
 export function machineOfNode(world: World, name: string): Machine | undefined {
   const machines = Object.values(world.machines);
   return (
-    machines.find(({ pacemaker }) => pacemaker?.nodeName === name) ??
+    machines.find((machine) => machine.pacemaker?.nodeName === name && !isOnLoopback(machine)) ??
     machines.find(({ hostname }) => hostname === name) ??
     machines.find(({ hostname }) => shortName(hostname) === shortName(name)) ??
-    machines.find((machine) => machine.name === shortName(name))
+    machines.find((machine) => machine.name === shortName(name)) ??
+    machines.find(({ pacemaker }) => pacemaker?.nodeName === name)
   );
 }
 
@@ -45,7 +49,7 @@ export function clustersOf(world: World): Cluster[] {
   for (const machine of running.sort((a, b) => rank(b) - rank(a))) {
     const cib = liveCib(machine);
     const isCovered = clusters.some(({ nodes }) => nodes.some((node) => node.online && node.machine === machine));
-    if (cib && (isDc(machine) || !isCovered)) clusters.push({ machine, cib, nodes: nodesOf(world, cib) });
+    if (cib && (isDc(machine) || !isCovered)) clusters.push({ machine, cib, nodes: nodesOf(world, machine, cib) });
   }
   return clusters;
 }
@@ -59,9 +63,10 @@ export function listedNodes(cib: Element): { name: string; online: boolean; isRe
   });
 }
 
-const nodesOf = (world: World, cib: Element): ClusterNode[] =>
+/** A name need not be unique among clusters, so the member's own comes first. */
+const nodesOf = (world: World, member: Machine, cib: Element): ClusterNode[] =>
   listedNodes(cib).flatMap(({ name, online, isRemote }) => {
-    const machine = !isRemote && machineOfNode(world, name);
+    const machine = !isRemote && (member.pacemaker?.nodeName === name ? member : machineOfNode(world, name));
     return machine ? { name, machine, online } : [];
   });
 
@@ -69,7 +74,9 @@ const nodesOf = (world: World, cib: Element): ClusterNode[] =>
 export function findNode(world: World, name: string): { cluster: Cluster; node: ClusterNode } | undefined {
   const machine = machineOfNode(world, name);
   for (const cluster of clustersOf(world)) {
-    const node = cluster.nodes.find((each) => each.machine === machine);
+    // A CIB may still list the machine under an earlier name.
+    const entries = cluster.nodes.filter((each) => each.machine === machine);
+    const node = entries.find((each) => each.name === machine?.pacemaker?.nodeName) ?? entries[0];
     if (node) return { cluster, node };
     const remote = machine?.pacemaker?.remote && machine.pacemaker;
     if (remote && cluster.nodes.some((each) => each.machine.name === remote.remote?.host))
