@@ -42,6 +42,8 @@ export function markdownOf(
       '',
       escaped([...head.facts, t.timesIn(head.zone)].join(' · ')),
       '',
+      `> ${t.commonWords}`,
+      '',
       ...coverage.flatMap(({ text }) => [escaped(text[language]), '']),
       ...body,
       ...(notes.length > 0 ? [`## ${t.notes}`, '', ...notes, ''] : []),

@@ -179,7 +179,9 @@ const en = {
   notes: 'Notes',
   title: (cluster: string) => `Incident report${cluster && `: ${cluster}`}`,
   withheld:
-    'Written by Quorate from the cluster’s files. The value of a parameter, or a quoted word, is shown only if it is known to be harmless.',
+    'Written by Quorate from the cluster’s files. The value of a parameter is shown only if it is known to be harmless.',
+  commonWords:
+    'Quoted messages keep only common words and small numbers. Quorate can’t tell whether one of those is a password, so read them before you share this.',
   timesIn: (zone: string) => `times in ${zone}`,
 };
 
@@ -352,8 +354,9 @@ const ko: typeof en = {
   evidence: '근거',
   notes: '참고',
   title: (cluster) => `장애 보고서${cluster && `: ${cluster}`}`,
-  withheld:
-    'Quorate가 클러스터의 파일로 작성했습니다. 파라미터의 값과 인용한 단어는 무해하다고 알려진 것만 표시합니다.',
+  withheld: 'Quorate가 클러스터의 파일로 작성했습니다. 파라미터의 값은 무해하다고 알려진 것만 표시합니다.',
+  commonWords:
+    '인용한 메시지에는 흔한 단어와 작은 수만 남겼습니다. 그중에 암호가 있는지는 Quorate가 알 수 없으므로 공유하기 전에 읽어 보십시오.',
   timesIn: (zone) => `시각은 ${zone} 기준`,
 };
 

@@ -21,6 +21,13 @@ test('a key and a password that is an ordinary word are masked, and the reasons 
   expect(report).toContain('login as backup with password **** was refused');
 });
 
+test("a report says, before it quotes anything, that it can't tell a common word from a password", async () => {
+  const { report } = await storyOf(log('node1', '0 backupd error: the array rejected engine'));
+
+  expect(report.en).toMatch(/can’t tell whether one of those is a password.*rejected engine/s);
+  expect(report.ko).toMatch(/암호가 있는지는 Quorate가 알 수 없으므로.*rejected engine/s);
+});
+
 /** Each message, and what must not remain of it. */
 const MESSAGES = [
   ['the array answered marmalade and gave up', /marmalade/],
