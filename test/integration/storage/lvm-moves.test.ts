@@ -58,3 +58,13 @@ test('a move whose destination disappears loses nothing, and can be aborted', as
   await machines.run('node1', 'vgreduce --removemissing vg');
   await expectOn('sdb', machines);
 });
+
+test('a backup made during a move has its mirror, is listed, and is not restored as if there were none', async () => {
+  const { run, refusal } = await moving('pvmove -b /dev/sdb:50-199; vgcfgbackup -f /root/moving vg');
+  const backup = (await run('node1', 'cat /root/moving')).replace(/\s+/g, '');
+
+  expect(backup).toMatch(/lv\{.*"LOCKED".*extent_count=50.*"pv0",0.*extent_count=150.*"pvmove0",0/);
+  expect(backup).toMatch(/pvmove0\{.*"PVMOVE".*extent_count=150type="mirror".*mirrors=\["pv0",50,"pv1",0\]/);
+  expect(await run('node1', 'vgcfgrestore -l -f /root/moving vg')).toMatch(/VG name:\s+vg/);
+  expect(await refusal('node1', 'vgcfgrestore -y -f /root/moving vg')).toContain('during a pvmove is not simulated');
+});

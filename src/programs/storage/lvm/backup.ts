@@ -12,14 +12,17 @@ import {
   subVolumesOf,
 } from '../../../storage/lvm/layout';
 import { freeAreas, usedAreas, volumeNamed } from '../../../storage/lvm/metadata';
+import { moveOf, moveVolumesOf } from '../../../storage/lvm/move';
 import { listOf, ParseError, type Section, textLines, type Value } from '../../../storage/lvm/text';
-import type { LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
+import type { Area, LogicalVolume, PhysicalVolume, VolumeGroup } from '../../../world/lvm';
+import { layoutDuring, type MovedPiece } from './backup-moves';
 import { nameProblem, UUID } from './names';
 import type { Session } from './session';
 import { SECTOR } from './sizes';
 
 const ARCHIVE = '/etc/lvm/archive';
 const KEPT_ARCHIVES = 10;
+const MOVE_NAME = /^pvmove\d+$/;
 
 export const backupPath = (vg: string): string => `/etc/lvm/backup/${vg}`;
 
@@ -32,6 +35,49 @@ export function archivesOf({ machine }: Session, vg: string): string[] {
 
 const section = (entries: Record<string, Value | Section>): Section => new Map(Object.entries(entries));
 const flags = (all: Record<string, unknown>) => Object.keys(all).filter((name) => entryOf(all, name));
+
+function placeOf(vg: VolumeGroup, { pv, start }: Area): [string, number] {
+  const at = vg.pvs.findIndex(({ uuid }) => uuid === pv);
+  return [at < 0 ? pv : `pv${at}`, start];
+}
+
+function moveSection(vg: VolumeGroup, volume: LogicalVolume, pieces: readonly MovedPiece[]): Section {
+  const segments = pieces.map(({ start, from, to }, at) => [
+    `segment${at + 1}`,
+    section({
+      start_extent: start,
+      extent_count: from.extents,
+      type: 'mirror',
+      mirror_count: 2,
+      extents_moved: 0,
+      mirrors: [...placeOf(vg, from), ...placeOf(vg, to)],
+    }),
+  ]);
+  return section({
+    // The simulated move has no UUID of its own.
+    id: volume.uuid.replace(/_.*/, ''),
+    status: ['READ', 'WRITE', 'PVMOVE', 'LOCKED'],
+    flags: [],
+    creation_time: volume.createdAt,
+    creation_host: volume.createdOn,
+    allocation_policy: 'contiguous',
+    segment_count: segments.length,
+    ...Object.fromEntries(segments),
+  });
+}
+
+function volumeSections(vg: VolumeGroup): Section {
+  const moves = vg.lvs
+    .flatMap((lv) => moveVolumesOf(vg, lv))
+    .map((volume) => ({ volume, ...layoutDuring(vg, volume.move) }));
+  const locked = moves.flatMap(({ lvs }) => lvs);
+  const lvs = vg.lvs.map((lv) => locked.find(({ uuid }) => uuid === lv.uuid) ?? lv);
+
+  return new Map([
+    ...lvs.flatMap((lv) => [lv, ...subVolumesOf(lv)]).map((lv) => [lv.name, volumeSection(vg, lv)] as const),
+    ...moves.map(({ volume, pieces }) => [volume.name, moveSection(vg, volume, pieces)] as const),
+  ]);
+}
 
 function volumeSection(vg: VolumeGroup, lv: LogicalVolume): Section {
   const segments = segmentsOf(lv).map(({ start, extents, areas }, at) => [
@@ -49,13 +95,13 @@ function volumeSection(vg: VolumeGroup, lv: LogicalVolume): Section {
             type: 'striped',
             stripe_count: areas.length,
             ...(lv.striping && { stripe_size: lv.striping.size / SECTOR }),
-            stripes: areas.flatMap((area) => [`pv${vg.pvs.findIndex(({ uuid }) => uuid === area.pv)}`, area.start]),
+            stripes: areas.flatMap((area) => placeOf(vg, area)),
           }),
     }),
   ]);
   return section({
     id: isSubVolume(lv) ? lv.parent.uuid : lv.uuid,
-    status: flags({ READ: true, WRITE: lv.writable, VISIBLE: !isSubVolume(lv) }),
+    status: flags({ READ: true, WRITE: lv.writable, VISIBLE: !isSubVolume(lv), LOCKED: moveOf(vg, lv) }),
     flags: flags({ NOAUTOACTIVATE: !lv.autoactivation, ACTIVATION_SKIP: lv.activationSkip }),
     tags: lv.tags,
     creation_time: lv.createdAt,
@@ -88,9 +134,7 @@ function groupSection(vg: VolumeGroup): Section {
     ...(vg.cluster && { lock_type: 'dlm', lock_args: `1.0.0:${vg.cluster}` }),
     extent_size: vg.extentSize / SECTOR,
     physical_volumes: new Map(vg.pvs.map((pv, at) => [`pv${at}`, physical(pv)])),
-    logical_volumes: new Map(
-      vg.lvs.flatMap((lv) => [lv, ...subVolumesOf(lv)]).map((lv) => [lv.name, volumeSection(vg, lv)]),
-    ),
+    logical_volumes: volumeSections(vg),
   });
 }
 
@@ -145,7 +189,8 @@ function partsOf(parent: Value | Section | undefined) {
     const list = (key: string) => listOf(node.get(key));
     const text = (key: string, form = /^/, at = 0) => {
       const value = list(key)[at] ?? '';
-      if (!form.test(value) || nameProblem(name)) throw new ParseError(`Couldn't read '${key}' for ${name}.`);
+      if (!form.test(value) || (nameProblem(name) && !MOVE_NAME.test(name)))
+        throw new ParseError(`Couldn't read '${key}' for ${name}.`);
       return value;
     };
     const has = (flag: string) => [...list('status'), ...list('flags')].includes(flag);
@@ -153,7 +198,11 @@ function partsOf(parent: Value | Section | undefined) {
   });
 }
 
-/** The group of a backup, which somebody may have edited. Throws ParseError. */
+/** Whether the backup was made during a pvmove. */
+export const hasMove = (tree: Section): boolean =>
+  partsOf(partsOf(tree)[0]?.node.get('logical_volumes')).some(({ name }) => MOVE_NAME.test(name));
+
+/** The group of a backup, which somebody may have edited. Moving extents are at their source. Throws ParseError. */
 export function groupIn(tree: Section): VolumeGroup {
   const [group] = partsOf(tree);
   if (!group) throw new ParseError("Couldn't find volume group in file.");
@@ -168,6 +217,11 @@ export function groupIn(tree: Section): VolumeGroup {
     tags: list('tags'),
   }));
   const logical = partsOf(group.node.get('logical_volumes'));
+  const sourceOf = (name: string, start: number): [string, number] => {
+    const mirror = logical.find((each) => each.name === name && MOVE_NAME.test(name));
+    const piece = partsOf(mirror?.node).find((each) => each.number('start_extent') === start);
+    return piece ? [piece.text('mirrors'), piece.number('mirrors', 1)] : [name, start];
+  };
   const areasIn = (node: Section | undefined) =>
     partsOf(node).flatMap((segment) => {
       const count = segment.number('stripe_count');
@@ -175,10 +229,10 @@ export function groupIn(tree: Section): VolumeGroup {
       if (!Number.isInteger(extents) || segment.list('stripes').length !== 2 * count)
         throw new ParseError(`Incorrect number of areas in area array for segment ${segment.name}.`);
       return Array.from({ length: count }, (_, at) => {
-        const name = segment.text('stripes', /^/, 2 * at);
+        const [name, start] = sourceOf(segment.text('stripes', /^/, 2 * at), segment.number('stripes', 2 * at + 1));
         const pv = physical.find((each) => each.name === name);
         if (!pv) throw new ParseError(`Couldn't find volume '${name}' for segment '${segment.name}'.`);
-        return { pv: pv.text('id'), start: segment.number('stripes', 2 * at + 1), extents };
+        return { pv: pv.text('id'), start, extents };
       });
     });
   const layoutIn = (name: string, node: Section): Pick<LogicalVolume, 'segments' | 'images' | 'striping'> => {
@@ -198,7 +252,7 @@ export function groupIn(tree: Section): VolumeGroup {
     return { segments: areasIn(node), ...(striping && { striping }) };
   };
   const lvs = logical
-    .filter(({ name }) => !/_r(image|meta)_\d+$/.test(name))
+    .filter(({ name }) => !/_r(image|meta)_\d+$/.test(name) && !MOVE_NAME.test(name))
     .map(({ name, node, text, number, has, list }) => ({
       name,
       uuid: text('id', UUID),

@@ -79,6 +79,4 @@ rows:
       node1$ vgcreate -y vg /dev/vdc /dev/vdb; lvcreate -y -n www -L 16M vg /dev/vdc; pvmove -b -i 1 /dev/vdc
       !sleep 25
     looks: [backup, backup-is-current]
-    differs:
-      backup/node1/moving: A backup that is made during a move lacks the temporary volume `pvmove0`.
     fresh: true

@@ -1,7 +1,8 @@
+import { notSimulated } from '../../../../kernel/support';
 import { exists } from '../../../../machine/files';
 import { activeVolumes } from '../../../../storage/lvm/mapper';
 import { missingPvs } from '../../../../storage/lvm/metadata';
-import { archivesOf } from '../backup';
+import { archivesOf, hasMove } from '../backup';
 import { type Command, takes } from '../command';
 import { commit } from '../commit';
 import { dateText } from '../dates';
@@ -35,8 +36,12 @@ async function vgcfgrestore(lvm: Session): Promise<void> {
   if (lvm.given.has('list')) return listBackups(lvm, name);
   await lockGlobal(lvm, 'ex');
   const path = fileFor(lvm, name);
-  const { vg } = readBackup(lvm, path);
+  const { tree, vg } = readBackup(lvm, path);
   if (vg.name !== name) throw new LvmError(`'${path}' does not contain volume group '${name}'.`, FAILED);
+  if (hasMove(tree))
+    throw new LvmError(
+      notSimulated('Restoring a backup that was made during a pvmove', 'a file from before or after it'),
+    );
   const { pvs, groups } = lvm.scan();
   const present = groups.find((group) => group.vg.uuid === vg.uuid)?.vg;
   const active = activeVolumes(lvm.machine, present ?? vg);
