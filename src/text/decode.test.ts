@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeText, EncodingError } from './decode';
+import { AmbiguousEncodingError, decodeText, EncodingError } from './decode';
 
 const TEXT = '클러스터 cluster\nnode1# pcs status\n';
 const CP949 = [
@@ -46,6 +46,8 @@ test.each([
   ['41b9dd2f6c61622e79616d6c', 'A반/lab.yaml'],
   ['4b696d2c42c6c0', 'Kim,B팀'],
   ['4841bdc7bdc07632', 'HA실습v2'],
+  ['b1e841', '김A'],
+  ['b9dd412f6c61622e79616d6c', '반A/lab.yaml'],
 ])('very short CP949 is read: %s', (hex, text) => {
   expect(decodeText(Uint8Array.fromHex(hex))).toBe(text);
 });
@@ -66,4 +68,16 @@ test.each([
 
   expect(() => decodeText(bytes)).toThrow(EncodingError);
   expect(decodeText(bytes, 'windows-1252')).toBe(text);
+});
+
+test.each([
+  ['팀A', 'c6c041'],
+  ['프A', 'c7c141'],
+  ['Çökmez', 'c7f66b6d657a'],
+])('%s could be either, and is refused', (_text, hex) => {
+  expect(() => decodeText(Uint8Array.fromHex(hex), 'windows-1252')).toThrow(AmbiguousEncodingError);
+});
+
+test('another accent that CP949 lacks settles it', () => {
+  expect(decodeText(Buffer.from('Çökmez, José\n', 'latin1'), 'windows-1252')).toBe('Çökmez, José\n');
 });

@@ -1,5 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
+import { GradebookError } from './messages';
 import { readRoster } from './read-roster';
 
 const read = (file: string | Uint8Array) =>
@@ -85,4 +86,8 @@ test('a workbook’s IDs are read as they are displayed, and the rows of another
   });
   expect(read(file)).toEqual(['Ann 0026003', 'Bob 26004', 'Cho 07-005', 'Dee 2026-006']);
   expect(readRoster(file).skipped).toEqual(['Eve, 9']);
+});
+
+test('a roster that reads as Korean and as Western text is refused for that reason', () => {
+  expect(() => read(Buffer.from('Name,ID\n\xc3\xd6A,1\n', 'latin1'))).toThrow(new GradebookError('encoding'));
 });

@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { LabError } from '../../lab/format/problem';
 import { isZip, zipEntries } from '../../lab/format/zip';
-import { decodeText } from '../../text/decode';
+import { AmbiguousEncodingError, decodeText } from '../../text/decode';
 import { XmlError } from '../../xml/parse';
 import { GradebookError } from './messages';
 import type { RosterEntry } from './students';
@@ -113,6 +113,7 @@ function tablesIn(bytes: Uint8Array): Table[] {
       return { rows: data, hasOpenQuote: errors.some(({ code }) => code === 'MissingQuotes') };
     });
   } catch (error) {
+    if (error instanceof AmbiguousEncodingError) throw new GradebookError('encoding');
     if (error instanceof LabError) throw new GradebookError('damagedRoster');
     throw error instanceof XmlError ? new GradebookError('unreadable') : error;
   }

@@ -90,6 +90,14 @@ export const FILES = {
       ko: ['zip 파일이 아니거나 손상되었습니다.', '파일을 다시 받거나 암호 없이 다시 압축합니다.'],
       en: ['this is no zip file, or a damaged one', 'get the file again, or zip it again without a password'],
     }),
+  ambiguousName: (path: string) =>
+    say({
+      ko: [
+        `파일 이름의 인코딩이 한국어(CP949)인지 서유럽어(Windows-1252)인지 알 수 없습니다: ${path}`,
+        '파일 이름을 바꾸어 다시 압축합니다.',
+      ],
+      en: [`the name ${path} may be Korean (CP949) or Western (Windows-1252)`, 'rename that file, and zip it again'],
+    }),
   cutLink: () =>
     say({
       ko: ['링크가 잘렸거나 손상되었습니다.', '링크 전체를 복사하거나 zip 파일로 받습니다.'],

@@ -78,3 +78,11 @@ test('files beside the lab’s folder are left out', () => {
     ),
   ).toEqual(small);
 });
+
+test('a zip with a name that may be Korean or Western is refused for that reason', () => {
+  const zip = Buffer.from(packZip({ 'XXA.md': 'text' }))
+    .toString('latin1')
+    .replaceAll('XXA', '\xc6\xc0A');
+
+  expect(() => unpackZip(Buffer.from(zip, 'latin1'))).toThrow(/may be Korean \(CP949\) or Western/);
+});

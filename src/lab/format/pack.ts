@@ -36,6 +36,9 @@ export function entriesOfZip(bytes: Uint8Array, name: string): FileEntry[] {
   tally()(name, bytes.length);
   const count = tally();
   const entries = zipEntries(bytes, name).filter(({ path }) => !isLitter(path) && !path.endsWith('/'));
+  const unclear = entries.find(({ isPathUnclear }) => isPathUnclear);
+  if (unclear) throw new LabError([problemIn(name, FILES.ambiguousName(unclear.path))]);
+
   for (const { path, size } of entries) count(path, size);
   return entries.map(({ path, read }) => [path, read()]);
 }

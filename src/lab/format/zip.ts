@@ -1,6 +1,6 @@
 import CRC32 from 'crc-32';
 import { Inflate } from 'fflate';
-import { decodeText } from '../../text/decode';
+import { AmbiguousEncodingError, decodeText } from '../../text/decode';
 import { FILES } from './mistakes';
 import { LabError, problemIn } from './problem';
 
@@ -12,6 +12,8 @@ import { LabError, problemIn } from './problem';
 
 export interface ZipEntry {
   readonly path: string;
+  /** Its encoding can't be told, so `path` has U+FFFD for the letters in doubt. */
+  readonly isPathUnclear?: true;
   /** As declared. `read` never gives more. */
   readonly size: number;
   /** When it was last changed, in Unix ms. Most zips name no time zone, and are read as UTC. */
@@ -78,7 +80,7 @@ export function zipEntries(bytes: Uint8Array, name: string): ZipEntry[] {
       if (content?.length !== size || CRC32.buf(content) >>> 0 !== crc) throw damaged();
       return content;
     };
-    entries.push({ path: pathOf(path), size, time, read });
+    entries.push({ ...nameOf(path), size, time, read });
     at = extraEnd + number(at + 32, 2);
   }
   // Otherwise the count is wrong, or this is the end of a zip inside one that was cut short.
@@ -109,4 +111,11 @@ function inflated(data: Uint8Array, size: number): Uint8Array | null {
 }
 
 /** Zips from Windows and macOS do not declare the encoding of names. */
-const pathOf = (name: Uint8Array) => decodeText(name, 'windows-1252');
+function nameOf(bytes: Uint8Array): Pick<ZipEntry, 'path' | 'isPathUnclear'> {
+  try {
+    return { path: decodeText(bytes, 'windows-1252') };
+  } catch (error) {
+    if (!(error instanceof AmbiguousEncodingError)) throw error;
+    return { path: decodeText(bytes, 'utf-8'), isPathUnclear: true };
+  }
+}
