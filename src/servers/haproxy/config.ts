@@ -12,6 +12,7 @@ import { type HeaderRule, parseHeaderRule } from './headers';
 import { globalProblem, isKeyword, proxyProblem, suggestion } from './keywords';
 import { removalNotice } from './removed-keywords';
 import { serverOptionProblem, takesValue } from './server-options';
+import { isUnchecked } from './tuning';
 import { integerOf, millisOf } from './values';
 
 export interface Server extends Member {
@@ -46,6 +47,8 @@ export interface ProxySection {
 export interface HaproxyConfig extends Settings {
   proxies: ProxySection[];
   hasStatsSocket?: boolean;
+  /** A real HAProxy might refuse one of the values. */
+  hasUnchecked?: boolean;
 }
 
 const has = (words: string, word: string) => words.split(/\s+/).includes(word);
@@ -229,6 +232,11 @@ class Reader {
 
   #global(keyword: string, words: string[]): void {
     this.#check(globalProblem(keyword, words) ?? globalArgumentProblem(this.machine, keyword, words));
+
+    if (isUnchecked(keyword, words)) {
+      this.config.hasUnchecked = true;
+      this.#lacks(`checking the value of ${keyword}`);
+    }
 
     if (keyword === 'stats' && words[0] === 'socket') this.config.hasStatsSocket = true;
     if (keyword === 'pidfile') this.config.pidFile = words[0] ?? '';

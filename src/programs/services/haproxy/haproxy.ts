@@ -52,7 +52,7 @@ async function check(process: Process, path: string, isQuiet: boolean): Promise<
   }
 
   for (const what of found.unsimulated) await stderr.write(`[WARNING]  : ${notSimulated(what)}\n`);
-  if (!isQuiet) await stdout.write('Configuration file is valid\n');
+  if (!isQuiet && !found.hasUnchecked) await stdout.write('Configuration file is valid\n');
   return 0;
 }
 
