@@ -67,7 +67,8 @@ export async function debriefOf(
       const lines = (await clueLines(clue, start))?.slice(0, CLUE_LINES_MAX) ?? [new PatternLimitError().message];
       way.push({ machine, command, lines, isAbsence: lacks !== undefined });
     }
-    causes.push({ ...cause, isLatent: log === undefined, log: logs?.[at]?.slice(0, LOG_LINES_MAX) ?? null, way });
+    const logged = logs && (logs[at]?.slice(0, LOG_LINES_MAX) ?? [new PatternLimitError().message]);
+    causes.push({ ...cause, isLatent: log === undefined, log: logged, way });
   }
   const typed = present.history
     .filter(({ kind, time }) => kind === 'command.typed' && time >= start.now)

@@ -1,9 +1,11 @@
+import { recover } from '../kernel/expected-errors';
 import type { Lab } from '../lab/format/model';
 import { performAction } from '../lab/grading/actions';
 import { setupStagesOf } from '../lab/worlds/lab-world';
 import { readFileIfThere } from '../machine/files';
 import { Sandbox } from '../simulation/scripts/sandbox';
-import { LenientRegExp } from '../text/regex/bounded-regexp';
+import { BoundedRegExp } from '../text/regex/bounded-regexp';
+import { PatternLimitError } from '../text/regex/limit';
 import type { World } from '../world/world';
 import type { AnswerKey } from './answer-key';
 
@@ -22,9 +24,10 @@ interface Line {
 /**
  * For each cause, the log lines that it alone produced: they are missing when the same history runs without it, and still there
  * when it runs without any other cause. Of an incident, those that match its pattern; of a latent cause, warnings and errors.
- * Null for a key that doesn't tell which actions belong to which cause.
+ * Null for a key that doesn't tell which actions belong to which cause, and in place of a cause's lines if its pattern is too
+ * costly to match.
  */
-export async function logsByCause(lab: Lab, key: AnswerKey, start: World): Promise<string[][] | null> {
+export async function logsByCause(lab: Lab, key: AnswerKey, start: World): Promise<(string[] | null)[] | null> {
   if (key.causes.some(({ actions }) => actions === undefined)) return null;
   const [healthy] = await setupStagesOf(lab, start);
   const others: World[] = [];
@@ -34,10 +37,10 @@ export async function logsByCause(lab: Lab, key: AnswerKey, start: World): Promi
     others.push(sandbox.world);
   }
   // Which node is DC, every number, and the widths of the scheduler's columns may differ between two runs.
-  const varying = new LenientRegExp(`${Object.keys(start.machines).join('|')}|\\b[0-9a-f-]*\\d[0-9a-f-]*`, 'g');
+  const varying = new BoundedRegExp(`${Object.keys(start.machines).join('|')}|\\b[0-9a-f-]*\\d[0-9a-f-]*`, 'g');
   const gistOf = ({ message, isEarly }: Line) => `${isEarly} ${message.replace(varying, '').replace(/\s+/g, ' ')}`;
   return key.causes.map(({ log }, at) => {
-    const pattern = log === undefined ? null : new LenientRegExp(log);
+    const pattern = log === undefined ? null : new BoundedRegExp(log);
     const produced = (linesOf: (world: World) => Line[]) => {
       const wanted = (world: World) => linesOf(world).filter((line) => pattern?.test(line.message) ?? line.isWarning);
       const gists = others.map((world) => new Set(wanted(world).map(gistOf)));
@@ -47,9 +50,11 @@ export async function logsByCause(lab: Lab, key: AnswerKey, start: World): Promi
       const said = own.map(({ machine, message }) => `${machine} ${message.replace(/\b\d+/g, '')}`);
       return own.filter((_, line) => said.indexOf(said[line] as string) === line).map(({ text }) => text);
     };
-    const journal = produced((world) => journalLines(world, key));
-    // What no journal has, such as a change of the configuration.
-    return journal.length > 0 || !pattern ? journal : produced(detailLines);
+    return recover(PatternLimitError, null, () => {
+      const journal = produced((world) => journalLines(world, key));
+      // What no journal has, such as a change of the configuration.
+      return journal.length > 0 || !pattern ? journal : produced(detailLines);
+    });
   });
 }
 

@@ -130,8 +130,11 @@ async function clueProblems(drill: Drill, lab: Lab, key: AnswerKey, start: World
       if (lines?.length === 0) problems.push(`${look} doesn't show ${clue.shows}`);
       if (whenHealthy?.length) problems.push(`${look} shows ${clue.shows} in the healthy cluster too`);
     }
-    if (log !== undefined && !(await logsByCause(lab, key, start))?.[at]?.length)
-      problems.push(`${id}: no log has ${log} from this cause alone`);
+    if (log === undefined) continue;
+
+    const logged = (await logsByCause(lab, key, start))?.[at];
+    if (logged === null) problems.push(`${id}: the regular expression of its log exceeded the backtracking limit`);
+    else if (!logged?.length) problems.push(`${id}: no log has ${log} from this cause alone`);
   }
   return problems;
 }
