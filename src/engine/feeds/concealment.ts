@@ -125,6 +125,12 @@ const isSolved = ({ lab, policy }: PublicView): boolean =>
   lab?.exam?.passed === true &&
   !lab.isExamOutdated;
 
+/** A drill's healthy cluster may pin a job that serves nobody. That is nothing to find, even before the test has passed. */
+const hasOnlyPinnedJobs = ({ lab, health, resources }: PublicView): boolean =>
+  lab?.isDrill === true &&
+  health.violations.length === 0 &&
+  health.issues.every(({ kind, subject = '' }) => kind === 'banned' && resources[subject]?.agent?.endsWith(':Dummy'));
+
 /** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
 function concealHealth({ health, services, policy }: PublicView, causes: boolean): Health {
   const hidden = causes ? HIDDEN_ISSUES : NETWORK_ISSUES;
@@ -199,7 +205,7 @@ function withoutLocked(world: World, view: PublicView): PublicView {
     ...(network && {
       faults: [],
       blocks: [],
-      health: isSolved(view) ? view.health : concealHealth(view, causes),
+      health: isSolved(view) || hasOnlyPinnedJobs(view) ? view.health : concealHealth(view, causes),
       mechanism: concealMechanism(view.mechanism),
       roles: withoutPaths(view.roles),
       account: (view.account && concealAccount(view.account)[0]) ?? null,

@@ -165,8 +165,22 @@ test('a drill says that something is wrong, but not that DRBD has a split brain'
   expect(JSON.stringify(shown)).not.toMatch(/"diverged"|"hasDiverged":true|split-brain/);
 });
 
+test("a pinned job is not a drill's fault, but does not hide one", async () => {
+  const titleOf = async (world: World) => {
+    const drill: World = { ...world, lab: { id: 'drill', reached: {}, locked: ['causes'] } };
+    return headlineOf(concealed(drill, { ...(await viewOf(world)), lab: { isDrill: true } as LabView }), 'en').title;
+  };
+  const pinned = await after(await practice('pair'), `${DUMMY}; pcs constraint location d avoids node2`);
+
+  expect(await titleOf(pinned)).toBe('The service is up, but d is banned from node2');
+  expect(await titleOf(await after(pinned, 'node1# pcs property set stonith-enabled=false'))).toBe(
+    'The service is up, but something is wrong',
+  );
+});
+
 test('a solved drill names the issue that remains', async () => {
-  const world = await after(await practice('pair'), `${DUMMY}; pcs constraint location d avoids node2`);
+  const stateful = 'node1# pcs resource create d ocf:pacemaker:Stateful';
+  const world = await after(await practice('pair'), `${stateful}; pcs constraint location d avoids node2`);
   const view = await viewOf(world);
   const drill: World = { ...world, lab: { id: 'drill', reached: {}, locked: ['causes'] } };
 
