@@ -82,7 +82,10 @@ export function CommandLine({ machine, text, isUnaided, onTyped, children }: Pro
               type="button"
               className="quiet-button"
               title={t.app.typeForMeOn(machine)}
-              onClick={() => {
+              onClick={({ detail }) => {
+                // The second half of a double click would type on the block's next machine.
+                if (detail > 1) return;
+
                 act.type(machine, text);
                 onTyped?.();
               }}
