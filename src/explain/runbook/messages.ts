@@ -5,6 +5,7 @@ const en = {
   start: 'Your own commands, in order, each after the prompt of its machine. They begin where the lab began.',
   adapt:
     "Names, addresses, disks and passwords are the lab's. Real machines need their own, and may need steps that the lab doesn't check.",
+  headings: "The headings are a guess, by likeness to the lab's commands. The order is yours.",
   passes: "Played on the lab's start in the simulator, these lines and your answers pass the lab.",
   fails: "Played on the lab's start in the simulator, these lines alone do not pass the lab.",
   survives: (disasters: readonly string[]) =>
@@ -30,6 +31,7 @@ const ko: typeof en = {
   start: '직접 실행한 명령을 머신의 프롬프트와 함께 순서대로 적었습니다. 실습의 처음 상태에서 시작합니다.',
   adapt:
     '이름, 주소, 디스크, 암호는 실습의 값입니다. 실제 서버에서는 값을 바꿔야 하고, 실습이 검사하지 않는 작업이 더 필요할 수 있습니다.',
+  headings: '제목은 실습의 명령과 비슷한 정도로 추정해 붙였습니다. 순서는 실행한 그대로입니다.',
   passes: '시뮬레이터에서 질문의 답과 함께 처음부터 다시 실행하여 실습을 통과하는 것을 확인했습니다.',
   fails: '시뮬레이터에서 처음부터 다시 실행해 보니 이 명령만으로는 실습을 통과하지 못했습니다.',
   survives: (disasters) =>

@@ -99,6 +99,7 @@ export function runbookText(lab: Lab, runbook: Runbook, language: Language): str
     t.title(lab.title[language]),
     t.start,
     t.adapt,
+    ...(worked.some(({ title }) => title !== undefined) ? [t.headings] : []),
     survived ? t.survives(survived.map(({ title }) => title[language])) : verdict,
     ...lab.goals.flatMap(({ id, text }) => (unmetGoals.includes(id) ? t.missing(text[language]) : [])),
     ...(hasExperiments ? [t.hasExperiments] : []),

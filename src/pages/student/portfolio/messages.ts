@@ -28,7 +28,7 @@ const en = {
   merged: 'The progress and results in the file were added.',
   outcomes: {
     restored: 'restored.',
-    known: 'already up to date.',
+    known: 'already up to date. Steps that you had undone are neither compared nor restored.',
     conflict: 'the file has a different attempt. Yours here was kept, and so was the better result.',
     damaged: 'its machines can’t be restored from this file.',
   },
@@ -74,7 +74,7 @@ const ko: typeof en = {
   merged: '파일의 진도와 결과를 합쳤습니다.',
   outcomes: {
     restored: '복원했습니다.',
-    known: '이미 최신 상태입니다.',
+    known: '이미 최신 상태입니다. 실행 취소한 단계는 비교하거나 복원하지 않습니다.',
     conflict: '파일에 다른 시도가 있습니다. 여기서 한 작업은 그대로 두고, 결과는 더 좋은 쪽을 보관했습니다.',
     damaged: '이 파일로는 머신을 복원할 수 없습니다.',
   },
