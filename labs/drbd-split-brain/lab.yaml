@@ -155,7 +155,7 @@ hints:
       machine: runs(fs)
       type: |-
         for n in node1 node2; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'firewall-cmd --remove-port=7788/tcp'; done
-        drbdadm disconnect r0
+        drbdadm disconnect --force r0
         drbdadm connect r0
         date > /var/www/html/updated
         sync

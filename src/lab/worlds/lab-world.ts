@@ -25,6 +25,7 @@ import { LabError, placed } from '../format/problem';
 import { SEALED_START, sittingOf } from '../format/sitting-key';
 import { machinesOf, performAction } from '../grading/actions';
 import { comparesWithSetup, comparesWithStart, progressAtStart } from './progress';
+import { withIntendedStart } from './released-setup';
 import { rememberStart } from './starts';
 import { storedWorld } from './store';
 import { withoutSetupTraces, withoutTypedHistory } from './typed-history';
@@ -198,7 +199,7 @@ async function applySetup(
   let done = 0;
   const advance = () => onProgress?.(++done, (before?.steps.length ?? 0) + faults.length);
   if (before)
-    await runScript(sandbox, before, (command, result) => {
+    await runScript(sandbox, withIntendedStart(before), (command, result) => {
       mustSucceed(command, result);
       return advance();
     });

@@ -2,7 +2,7 @@ import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
 import { addProcess } from '../../machine/systemd/processes';
-import { connect } from '../../network/reach';
+import { checkEstablished, connect } from '../../network/reach';
 import type { DrbdConnection, DrbdDisk, DrbdMetadata, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -111,16 +111,22 @@ export function reachablePeer({ world, machine, resource, connection: { link } }
     );
 }
 
+/** Connection tracking lets an open connection through a port that has been closed since. */
+function carriesTraffic({ world, machine, connection: { link } }: Side, other: Side): boolean {
+  const way = link && checkEstablished(world, machine.name, link.remote.address, link.remote.port);
+  return way?.kind === 'connected' && way.machine === other.machine.name;
+}
+
 /**
- * Returns the peer's end of a connection that is established and working. Either node may have opened it, so one open
- * firewall is enough.
+ * Returns the peer's end of a connection that is established and working. Either node may have opened it, so one
+ * direction is enough.
  */
 export function partnerOf(side: Side): Side | undefined {
   const { peer } = side.connection;
   const other = peer && sideAt(side.world, peer);
-  return other && other.connection.peer?.session === peer?.session && (reachablePeer(side) || reachablePeer(other))
-    ? other
-    : undefined;
+  if (!other || other.connection.peer?.session !== peer?.session) return undefined;
+
+  return carriesTraffic(side, other) || carriesTraffic(other, side) ? other : undefined;
 }
 
 /** Returns the peers' ends of all working connections of a volume. */

@@ -15,8 +15,9 @@ const RESOURCE = `resource r0 { device /dev/drbd0; disk /dev/vdb; meta-disk inte
   on node2.example.com { address 192.168.90.120:7788; } }`;
 const FENCING =
   'net { fencing resource-only; } handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }';
-const CUT = 'firewall-cmd -q --remove-port=7788/tcp';
-const HEAL = 'firewall-cmd -q --add-port=7788/tcp';
+const OPEN = 'firewall-cmd -q --add-port=7788/tcp';
+const CUT = 'iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I INPUT -p tcp --sport 7788 -j DROP';
+const HEAL = 'iptables -F INPUT';
 const writing = (name: string) => `mount /dev/drbd0 /mnt && touch /mnt/${name} && umount /mnt`;
 const listing = (device: string) => `mount -t xfs -o ro ${device} /mnt; ls /mnt; umount /mnt`;
 
@@ -47,7 +48,7 @@ beforeAll(async () => {
   );
   await run(
     'node1',
-    `${HEAL}; ${HEAL} --permanent; drbdadm primary --force r0; mkfs.xfs /dev/drbd0; drbdadm wait-sync r0; drbdadm secondary r0`,
+    `${OPEN}; ${OPEN} --permanent; drbdadm primary --force r0; mkfs.xfs /dev/drbd0; drbdadm wait-sync r0; drbdadm secondary r0`,
   );
   mirrored = JSON.parse(JSON.stringify(simulation.world));
 }, 60_000);
@@ -186,6 +187,17 @@ describe('DRBD', { timeout: 60_000 }, () => {
     await onBoth(writing('$(hostname -s)'));
     await run('node1', `${HEAL}; drbdadm wait-sync r0; drbdadm secondary r0`);
     expect(await run('node2', listing('/dev/drbd0'))).toBe('node1\n');
+  });
+
+  it('keeps its connection when firewalld closes the port, until it next connects', async () => {
+    const { run } = labOf(mirrored);
+    await run('node1', 'firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload; sleep 60');
+    await run('node1', writing('late'));
+    expect(await run('node1', 'drbdadm cstate r0')).toBe('Connected\n');
+    expect(await run('node2', listing('/dev/drbd0'))).toBe('late\n');
+
+    await run('node1', 'drbdadm disconnect r0; drbdadm connect r0; sleep 60');
+    expect(await run('node1', 'drbdadm cstate r0')).toBe('Connecting\n');
   });
 
   it('keeps a diskless primary connected only while the peer has UpToDate data', async () => {

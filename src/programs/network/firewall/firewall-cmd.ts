@@ -36,7 +36,7 @@ General Options
 Status Options
   --state              whether firewalld runs
   --reload             read the permanent configuration again; what is only in memory is lost
-  --complete-reload    the same, and established connections are cut too
+  --complete-reload    the same; that it also cuts open connections is not simulated
   --runtime-to-permanent
                        write what is in memory to the permanent configuration
 

@@ -1,5 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
+import { noticeNotSimulated } from '../../../machine/support-notice';
 import { bindInterface, findService } from '../../../network/firewall';
 import type { ZoneFile } from '../../../network/firewall-files';
 import { emptyZone } from '../../../network/firewall-zones';
@@ -70,6 +71,8 @@ async function daemonOption({ process, args, key, value, machine, state }: Reque
     case 'complete-reload':
       refuseBroken(machine);
       process.transact(reloadFirewall);
+      if (key === 'complete-reload')
+        process.transact((world) => noticeNotSimulated(world, machine.name, 'cutting open connections in a reload'));
       await process.sleep(400);
       return success(process, args);
     case 'runtime-to-permanent':

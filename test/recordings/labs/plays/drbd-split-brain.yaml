@@ -14,7 +14,8 @@ standIns:
     replace:
       # firewalld would leave the open connection alone.
       '^\S+# firewall-cmd --permanent --remove-port=7788/tcp.*': ''
-      '^(node1# drbdadm disconnect r0); (drbdadm connect r0)$': "$1\n!all {nodes} ip rule add ipproto tcp dport 7788 prohibit\nnode1# $2"
+      # The recorded DRBD 8.4 needs no --force to leave its peer UpToDate.
+      '^(node1# drbdadm disconnect) --force r0; (drbdadm connect r0)$': "$1 r0\n!all {nodes} ip rule add ipproto tcp dport 7788 prohibit\nnode1# $2"
       firewall-cmd --permanent --add-port=7788/tcp$: ip rule del ipproto tcp dport 7788 prohibit
       iptables -I INPUT .*? DROP; iptables -I OUTPUT .*? DROP: ip rule add ipproto tcp dport 7788 prohibit; ip rule add ipproto tcp sport 7788 prohibit
       iptables -F: ip rule del ipproto tcp dport 7788 prohibit; ip rule del ipproto tcp sport 7788 prohibit
