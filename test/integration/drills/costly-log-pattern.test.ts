@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { type AnswerKey, readAnswerKey } from '../../../src/drills/answer-key';
+import type { Cause } from '../../../src/drills/cause';
 import { debriefOf } from '../../../src/drills/debrief';
 import type { Drill } from '../../../src/drills/drill';
 import { drillLab } from '../../../src/drills/drill-lab';
@@ -7,8 +8,8 @@ import { builtInCauses } from '../../../src/drills/library';
 import { startOfDrill } from '../drill-start';
 
 test("a debrief says that a log's pattern was too costly, and not that nothing was logged", async () => {
-  const causes = builtInCauses().filter(({ id }) => id === 'anti-colocation');
-  const drill: Drill = { seed: 7, base: 'pair', causes, hasIncident: true };
+  const colocation = builtInCauses().find(({ id }) => id === 'anti-colocation') as Cause;
+  const drill: Drill = { seed: 7, base: 'pair', causes: [colocation], hasIncident: true };
   const { lab, world } = await startOfDrill(drill);
   const key = readAnswerKey(drillLab(drill)) as AnswerKey;
   const log = String.raw`(.+)+(.+)+(.+)+\1\2\3(?!)`;
