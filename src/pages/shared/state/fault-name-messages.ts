@@ -1,3 +1,5 @@
+import type { Catalog } from '../../../text/translated';
+
 /** The whole part of a fault's label that follows its machines, and its Korean. Labels are stored with the work, in English. */
 const EFFECTS: readonly (readonly [RegExp, string])[] = [
   [/^power on$/, '전원 켜기'],
@@ -33,10 +35,15 @@ const EFFECTS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Undefined if the label of an undo step is not that of a fault. A command's has a prompt. */
-export function koreanFault(label: string): string | undefined {
+function koreanFault(label: string): string | undefined {
   const [, machines, effect = ''] = /^([^#:]+): (.+)$/.exec(label) ?? [];
   if (machines === 'split') return `네트워크 분리: ${effect}`;
 
   const found = EFFECTS.find(([english]) => english.test(effect));
   return found && `${machines}: ${effect.replace(...found)}`;
 }
+
+export const faultNameMessages: Catalog<{ nameOf: typeof koreanFault }> = {
+  en: { nameOf: () => undefined },
+  ko: { nameOf: koreanFault },
+};
