@@ -3,6 +3,7 @@
 import type { Health, Issue } from '../../analysis/health/state';
 import { isLocked } from '../../kernel/locks';
 import { weakMemoize } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
 import type { Account } from '../../views/account/account-view';
 import type { MachineView, ServiceView } from '../../views/cluster-view';
 import type { DiskView } from '../../views/disk-view';
@@ -129,7 +130,9 @@ const isSolved = ({ lab, policy }: PublicView): boolean =>
 const hasOnlyPinnedJobs = ({ lab, health, resources }: PublicView): boolean =>
   lab?.isDrill === true &&
   health.violations.length === 0 &&
-  health.issues.every(({ kind, subject = '' }) => kind === 'banned' && resources[subject]?.agent?.endsWith(':Dummy'));
+  health.issues.every(
+    ({ kind, subject = '' }) => kind === 'banned' && entryOf(resources, subject)?.agent?.endsWith(':Dummy'),
+  );
 
 /** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
 function concealHealth({ health, services, policy }: PublicView, causes: boolean): Health {
