@@ -4,7 +4,7 @@
  * measure any change with `quorate bench stress`.
  */
 
-import { copyOfLarge, entriesOf, hasLazyEntries, makeEntriesLazy, mergedEntries } from './large-table';
+import { copyOfLarge, entriesOf, hasLazyEntries, isTableView, makeEntriesLazy, mergedEntries } from './large-table';
 
 export type Fields = Record<PropertyKey, unknown>;
 
@@ -12,8 +12,8 @@ export type Fields = Record<PropertyKey, unknown>;
 const STATE = Symbol('draft');
 /** Up to this many children are searched in a list, which is cheaper to make than a map. */
 const LISTED_CHILDREN = 8;
-/** V8 gives a spread copy a hidden class for each of its keys, which takes quadratic time for a large table. */
-const SPREAD_KEYS = 64;
+/** V8 gives an ordinary copy a hidden class for each of its keys, which takes quadratic time for a large table. */
+const SMALL_KEYS = 64;
 /** Such keys come first in an object, so if the last key is one, all are. */
 const INDEX = /^[1-9]\d{0,8}$/;
 /** All proxies have these empty targets, which tell `Array.isArray` what they are. */
@@ -25,18 +25,26 @@ export const isObject = (value: unknown): value is Fields => typeof value === 'o
 export const stateOf = (value: unknown) => (isObject(value) ? (value[STATE] as DraftState | undefined) : undefined);
 
 /** Reads a field without building a large table's entries. */
-const fieldOf = (fields: Fields, key: PropertyKey) => (key === 'entries' ? entriesOf(fields) : fields[key]);
+export const fieldOf = (fields: Fields, key: PropertyKey) => (key === 'entries' ? entriesOf(fields) : fields[key]);
 
 export function shallowCopy<T extends object>(value: T): T {
   if (Array.isArray(value)) return [...value] as T;
   const keys = Object.keys(value);
   const last = keys.at(-1) ?? '';
   if (INDEX.test(last)) return copyOfNumbered(value as Fields, keys) as T;
-  if (keys.length <= SPREAD_KEYS) return { ...value };
+  // biome-ignore lint/style/useObjectSpread: V8 is several times slower at a spread that sees objects of many shapes.
+  if (keys.length <= SMALL_KEYS && !Object.hasOwn(value, '__proto__')) return Object.assign({}, value);
   // Without a prototype it starts as a hash table, and `__proto__` is a key like any other.
   const copy: Fields = Object.create(null);
   for (const key of keys) copy[key] = (value as Fields)[key];
   return Object.setPrototypeOf(copy, Object.prototype);
+}
+
+/** A deletion turns an object into a hash table, and so would every later copy be. A spread gives it a hidden class again. */
+function reshaped(value: Fields): Fields {
+  if (Array.isArray(value) || isTableView(value)) return value;
+  const keys = Object.keys(value);
+  return keys.length > SMALL_KEYS || INDEX.test(keys.at(-1) ?? '') ? value : { ...value };
 }
 
 /** Numbers keep their order by themselves. With the highest first, V8 doesn't try to keep a process table as an array. */
@@ -64,6 +72,7 @@ class DraftState implements ProxyHandler<object> {
   fields: Fields;
   /** Whether it or anything below it was written to. */
   isChanged = false;
+  hasLostKey = false;
   /** Whether it is some object's `entries`, which may be a large table. */
   readonly isEntries: boolean;
   /** Only the root's is set. */
@@ -122,6 +131,7 @@ class DraftState implements ProxyHandler<object> {
     if (!Object.hasOwn(this.fields, key)) return true;
     const child = this.child(key);
     if (child) this.detach(child);
+    this.hasLostKey = true;
     return delete this.writable()[key];
   }
 
@@ -194,15 +204,16 @@ class DraftState implements ProxyHandler<object> {
     if (!this.isChanged) return this.base;
     if (this.result) return this.result;
     const end = ending === this.root ? ending : null;
-    const value = end && this.fields !== this.base ? this.fields : this.copy();
+    const own = end && this.fields !== this.base ? this.fields : this.copy();
+    const value = end && this.hasLostKey ? reshaped(own) : own;
     for (let child = this.firstChild; child; child = child.sibling) {
       // An array loses elements without notice when its length is set.
       if (child.isChanged && child.key !== null && value[child.key] === child.base) value[child.key] = child.value(end);
     }
     if (this.assigned)
       for (const key of this.assigned) {
-        const own = value[key];
-        if (isObject(own)) value[key] = undrafted(own, this.base[key], end);
+        const part = value[key];
+        if (isObject(part)) value[key] = undrafted(part, this.base[key], end);
       }
     if (this.child('entries') || hasLazyEntries(this.base)) makeEntriesLazy(value);
     if (end) this.result = value;
@@ -235,6 +246,11 @@ export function undrafted(value: Fields, former: unknown, ending: DraftState | n
   return result;
 }
 
+let openTransactions = 0;
+
+/** If so, the base of the innermost may contain objects that an outer one has yet to change in place. */
+export const isInNestedTransaction = (): boolean => openTransactions > 1;
+
 /**
  * Lets `change` mutate a draft of `base`, and gives the result, which shares all that is unchanged with `base`. An object
  * that is assigned to a draft becomes part of the result as it is. Freeze a large one that contains no drafts, so that it
@@ -242,10 +258,12 @@ export function undrafted(value: Fields, former: unknown, ending: DraftState | n
  */
 export function produce<T extends object>(base: T, change: (draft: T) => unknown): T {
   const root = new DraftState(base as Fields, null, null);
+  openTransactions++;
   try {
     change(root.proxy as T);
     return root.value(root) as T;
   } finally {
     root.isOver = true;
+    openTransactions--;
   }
 }

@@ -73,6 +73,8 @@ class Table implements ProxyHandler<object> {
 
 const tableOf = (entries: unknown) => tablesByView.get(entries as object);
 
+export const isTableView = (entries: object): boolean => tablesByView.has(entries);
+
 export const hasLazyEntries = (owner: object): boolean => viewsByOwner.has(owner);
 
 /** `owner.entries` without building them. It is for looking up names, and must not be stored. */

@@ -1,5 +1,6 @@
 import { observerOf } from '../kernel/observer';
 import { entryOf } from '../kernel/records';
+import { remembered } from '../kernel/remembered';
 import { isTracing, tracePassed, traceRefused } from '../kernel/trace';
 import type { Weakness } from '../world/fault';
 import type { Machine } from '../world/machine';
@@ -69,7 +70,7 @@ export interface Arrival {
 
 /**
  * What becomes of a packet. Ask for it each time rather than keeping it, since any change of a link, route or firewall
- * can alter it. Failures have kinds because clients wait and complain differently for each.
+ * can alter it. Don't change it: callers share it. Failures have kinds because clients wait and complain differently for each.
  */
 export type Reach = Arrival | Failure;
 export type Connection = Reach;
@@ -83,7 +84,9 @@ function isResponsive(machine: Machine): boolean {
  * Follows packets from a machine to an address and back: routing, NICs, cables, bridges, ARP, faults and power.
  * Returns where they arrive, or why they don't. Firewalls and sockets aren't looked at.
  */
-export function reach(world: World, from: string, address: string): Reach {
+export const reach = remembered(followPackets, (_, from, address) => `${from} ${address}`);
+
+function followPackets(world: World, from: string, address: string): Reach {
   const machine = entryOf(world.machines, from);
   if (!machine || !isResponsive(machine)) return { kind: 'network-unreachable' };
   if (holdsAddress(world, machine, address)) {
@@ -267,7 +270,13 @@ export interface Flow {
  * Follows a connection (or a datagram and its answer) to a port of an address, through routes, firewalls and sockets.
  * Returns where it arrives, or why it fails.
  */
-export function connect(
+export const connect = remembered(
+  followConnection,
+  (_, from, address, port, protocol, flow) =>
+    `${from} ${address} ${port} ${protocol} ${flow?.sourcePort} ${flow?.established}`,
+);
+
+function followConnection(
   world: World,
   from: string,
   address: string,

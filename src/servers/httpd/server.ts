@@ -1,4 +1,5 @@
 import { recover } from '../../kernel/expected-errors';
+import { memoize } from '../../kernel/memoize';
 import { findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { exists, FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
@@ -176,8 +177,10 @@ function writePid(world: World, machine: Machine, config: HttpdConfig, pid: numb
 /** What a main process works with. */
 export function configOf(machine: Machine, pid: number): HttpdConfig | undefined {
   const { daemon } = machine.processes[pid] ?? {};
-  return daemon?.kind === KIND && daemon.memory !== undefined ? (JSON.parse(daemon.memory) as HttpdConfig) : undefined;
+  return daemon?.kind === KIND && daemon.memory !== undefined ? parsedConfig(daemon.memory) : undefined;
 }
+
+const parsedConfig = memoize((memory: string): HttpdConfig => JSON.parse(memory));
 
 /** The main process that a PID file names, if it runs. */
 export function runningMain(machine: Machine, pidFile: string): number | undefined {

@@ -1,5 +1,6 @@
 import { agentLog } from '../../../agents/ocf/agent-log';
 import { missingCommand } from '../../../agents/ocf/commands';
+import { remembered } from '../../../kernel/remembered';
 import { setAttribute } from '../../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../../pacemaker/executor/agent';
 import type { Outcome } from '../../../storage/drbd/denials';
@@ -17,6 +18,8 @@ const RUN_MS = 100;
 /** The agent tries until the operation's time is up. */
 const RETRY_IN_A_SECOND = { again: 1000 };
 type Answer = AgentResult | typeof RETRY_IN_A_SECOND;
+
+const cachedConfig = remembered(readConfig, ({ name }, path) => `${name} ${path}`);
 
 function caught<T>(work: () => T): T | CommandError {
   try {
@@ -195,7 +198,7 @@ class Action {
     const isChecked = action === 'start' || (action === 'monitor' && (!this.side || !log));
     const reason = this.name === '' ? 'No resource name specified!' : isChecked && this.#misconfiguration();
     if (reason && action !== 'stop') return { rc: OCF.notConfigured, reason };
-    const plans = caught(() => plansFor(machine, readConfig(machine, this.file), this.name));
+    const plans = caught(() => plansFor(machine, cachedConfig(machine, this.file), this.name));
     if (plans instanceof CommandError) return this.#withoutConfiguration(plans);
 
     const changesRole = action === 'promote' || action === 'demote';
