@@ -31,8 +31,17 @@ export const connectivityReaction: Reaction = {
 /** A default handler, for worlds in which nothing depends on the network. */
 export const handlers: EventHandlers = { 'connectivity.changed': () => {} };
 
+/** The ARP table is kept only for `arp` and `ip neighbour` to show, and each connection refreshes it. */
+export function isSameNetwork(then: Machine['network'] | undefined, now: Machine['network'] | undefined): boolean {
+  if (then === now) return true;
+  if (!then || !now) return false;
+  const keys = [...Object.keys(then), ...Object.keys(now)] as (keyof Machine['network'])[];
+  return keys.every((key) => key === 'neighbours' || then[key] === now[key]);
+}
+
 function differs(then: Machine | undefined, now: Machine | undefined): boolean {
-  if (then?.network !== now?.network || then?.power !== now?.power || then?.boot !== now?.boot) return true;
+  if (!isSameNetwork(then?.network, now?.network) || then?.power !== now?.power || then?.boot !== now?.boot)
+    return true;
   // A daemon stopped by a signal doesn't respond.
   const pid = now?.corosync?.pid;
   return pid !== undefined && then?.processes[pid]?.state !== now?.processes[pid]?.state;

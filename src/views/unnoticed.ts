@@ -6,7 +6,7 @@ import { produce } from '../kernel/draft';
 import { entryOf } from '../kernel/records';
 import { attributesOf } from '../pacemaker/attributes/table';
 import { OCF } from '../pacemaker/executor/agent';
-import { canMonitorsDiffer } from '../pacemaker/executor/steady';
+import { canMonitorsDiffer } from '../pacemaker/executor/monitor-inputs';
 import { hasPacemaker, type PacemakerMachine } from '../pacemaker/peers';
 import { familyLoader } from '../simulation/families';
 import type { ResourceHistory } from '../world/pacemaker';

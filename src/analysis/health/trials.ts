@@ -1,7 +1,7 @@
 /** What trials in a copy have shown, and how long that holds. */
 import { weakMemoize } from '../../kernel/memoize';
 import { entryOf, mapValues } from '../../kernel/records';
-import { haveOtherDaemons } from '../../pacemaker/executor/steady';
+import { haveOtherDaemons } from '../../pacemaker/executor/monitor-inputs';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Health, Requirement } from './state';

@@ -4,6 +4,7 @@
  */
 
 import { changedMachines } from '../../kernel/changed-machines';
+import { isSameNetwork } from '../../kernel/connectivity';
 import { entryOf } from '../../kernel/records';
 import { peekInode } from '../../machine/files';
 import { probedPaths } from '../../network/clients';
@@ -248,13 +249,14 @@ function isWithinReach(world: World, { power, network }: Machine, nodes: Readonl
   return clients.length === 0 || clients.some(getsThrough);
 }
 
-const VISIBLE = ['power', 'network', 'mounts', 'volumes', 'devices', 'iscsi', 'lio', 'drbd', 'nfsd', 'qemu'] as const;
+const VISIBLE = ['power', 'mounts', 'volumes', 'devices', 'iscsi', 'lio', 'drbd', 'nfsd', 'qemu'] as const;
 
 /** Most instants change only logs and the daemons' own state, which no client sees. */
 function looksSameOutside(before: World, after: World): boolean {
   if (before.faults !== after.faults || before.networks !== after.networks) return false;
   return changedMachines(before, after).every(({ old: then, now }) => {
     if (!then || VISIBLE.some((key) => then[key] !== now[key])) return false;
+    if (!isSameNetwork(then.network, now.network)) return false;
     const isServerSame = ({ pid }: { pid: number }) => then.processes[pid] === now.processes[pid];
     if (then.processes !== now.processes && !now.network.sockets.every(isServerSame)) return false;
     return then.root === now.root || probedPaths().every((path) => peekInode(then, path) === peekInode(now, path));

@@ -4,23 +4,23 @@
  * replays skip the same runs.
  */
 
-import { changedMachines } from '../../kernel/changed-machines';
 import { type EventHandler, insertEvent } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
-import { peek } from '../../kernel/plain';
+import { original, peek } from '../../kernel/plain';
 import { entryOf, setEntry } from '../../kernel/records';
-import { recordsOf } from '../../machine/process-records';
+import { shortcuts } from '../../kernel/shortcuts';
 import type { Machine } from '../../world/machine';
-import type { PacemakerState, RunningOperation } from '../../world/pacemaker';
+import type { RunningOperation } from '../../world/pacemaker';
 import type { Millis } from '../../world/time';
-import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
+import { canMonitorsDiffer, hasLeftTraces } from './monitor-inputs';
 
 /**
  * Marks the start of a monitor, so that `noteSteady` can tell whether the world changed during it. `key` is the
  * monitor's event key.
  */
 export function beginRun(world: World, key: string): void {
+  if (!shortcuts.areTaken) return;
   // With a flapping or lossy link, monitor results depend on timing and chance, so none is skipped.
   if (peek(world, 'faults').some(({ flaps, lossPercent }) => flaps || lossPercent)) return;
   world.steadyMonitors ??= {};
@@ -52,79 +52,23 @@ export function unlessSteady(run: EventHandler<'pacemaker.recurring'>): EventHan
   };
 }
 
-export const canMonitorsDiffer = (before: World, after: World): boolean =>
-  differs(before, after, WORLD) || haveOtherMachines(before, after);
-
-/** Forgets the steady monitors as soon as anything changes that an agent could read. */
+/**
+ * Forgets the steady monitors as soon as anything changes that an agent could read. A line in a log is no such thing, but a
+ * monitor that may have written it has to run again.
+ */
 export const steadyMonitorsReaction: Reaction = {
-  concerns: (before, after) => after.steadyMonitors !== undefined && canMonitorsDiffer(before, after),
-  react(world) {
-    delete world.steadyMonitors;
+  concerns: (before, after) =>
+    after.steadyMonitors !== undefined &&
+    (canMonitorsDiffer(before, after) || (hasLeftTraces(before, after) && justRun(before, after).length > 0)),
+  react(world, before) {
+    const after = original(world);
+    if (canMonitorsDiffer(before, after)) delete world.steadyMonitors;
+    else for (const key of justRun(before, after)) delete world.steadyMonitors?.[key];
   },
 };
 
-/** For fields that change whenever a monitor runs, predicates that tell whether a change is significant. */
-type Exceptions<T> = { readonly [K in keyof T]?: (before: NonNullable<T[K]>, after: NonNullable<T[K]>) => boolean };
-
-const never = () => false;
-
-const PACEMAKER: Exceptions<PacemakerState> = {
-  fenceRuns: never,
-  executor: (before, after) => differs(before, after, { running: never }),
-};
-
-const MACHINE: Exceptions<Machine> = {
-  nextPid: never,
-  pacemaker: (before, after) => !before || !after || differs(before, after, PACEMAKER),
-  processes: haveOtherDaemons,
-};
-
-const WORLD: Exceptions<World> = {
-  now: never,
-  sequence: never,
-  queue: never,
-  cause: never,
-  steadyMonitors: never,
-  orders: never,
-  machines: never,
-};
-
-function haveOtherMachines(before: World, after: World): boolean {
-  if (before.machines === after.machines) return false;
-  return (
-    changedMachines(before, after).some(({ old, now }) => !old || differs(old, now, MACHINE)) ||
-    Object.keys(before.machines).length !== Object.keys(after.machines).length
+/** The monitors that were running during a change. */
+const justRun = (before: World, { steadyMonitors = {} }: World): string[] =>
+  Object.entries(steadyMonitors).flatMap(([key, steady]) =>
+    steady === null || steady !== entryOf(before.steadyMonitors, key) ? key : [],
   );
-}
-
-function differs<T extends object>(before: T, after: T, exceptions: Exceptions<T>): boolean {
-  for (const key in after) {
-    if (before[key] === after[key]) continue;
-    const matters = exceptions[key] as ((before: unknown, after: unknown) => boolean) | undefined;
-    if (!matters || matters(before[key], after[key])) return true;
-  }
-  for (const key in before) if (!(key in after)) return true;
-  return false;
-}
-
-export function haveOtherDaemons(before: Machine['processes'], after: Machine['processes']): boolean {
-  const [then, now] = [recordsOf(before), recordsOf(after)];
-  // Both process lists are sorted by process id.
-  for (let old = 0, present = 0; old < then.length || present < now.length;) {
-    if (then[old] === now[present]) {
-      old++;
-      present++;
-    } else {
-      const isOldFirst = (then[old]?.pid ?? Number.POSITIVE_INFINITY) < (now[present]?.pid ?? Number.POSITIVE_INFINITY);
-      if (isDaemon((isOldFirst ? then[old++] : now[present++]) as ProcessRecord)) return true;
-    }
-  }
-  return false;
-}
-
-/**
- * Whether a process could affect a monitor's result. Packaged agents do not look for agent processes or shell commands.
- */
-function isDaemon({ session, execute }: ProcessRecord): boolean {
-  return !session && execute?.call === undefined && execute?.fenceRun === undefined;
-}

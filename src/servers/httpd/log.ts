@@ -1,5 +1,5 @@
 import { suppress } from '../../kernel/expected-errors';
-import { FileError, lookup, parentPath, readFileIfThere } from '../../machine/files';
+import { FileError, lookup, parentPath, readFileIfThere, volumeAt } from '../../machine/files';
 import { strftimeExtended } from '../../machine/strftime';
 import { writeOrDrop } from '../../storage/full-disk';
 import type { Machine } from '../../world/machine';
@@ -31,7 +31,8 @@ export const logPath = (config: HttpdConfig, log: string): string => (NO_FILE.te
 
 /** Appends a line to a log; one that can't be written is lost. */
 export function appendLog(world: World, machine: Machine, path: string, line: string): void {
-  if (NO_FILE.test(path)) return;
+  // On a volume, the write itself matters: it may reach a disk that another node has too.
+  if (NO_FILE.test(path) || (world.discardsLogs && !volumeAt(machine, parentPath(path)))) return;
   const time = world.epoch + world.now;
   const before = readFileIfThere(machine, path) ?? '';
   suppress(FileError, () => {
