@@ -189,6 +189,12 @@ const commonUnits = weakMemoize((enablement: FileFacts['enablement']) =>
   ),
 );
 
+const siteOf = weakMemoize(siteFacts);
+const alertsOf = weakMemoize(alertFacts);
+const targetOf = weakMemoize(targetFacts);
+const initiatorOf = weakMemoize(initiatorFacts);
+const drbdOf = weakMemoize(drbdFacts);
+
 const facts = new WeakMap<Machine, MachineFacts>();
 
 /** `now` in unix milliseconds. */
@@ -229,11 +235,22 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
         return { running: firewall !== null, runtime, runtimePorts, permanent, permanentPorts };
       },
       cluster: clusterFacts(machine, configuredCluster(machine), now),
-      site: siteFacts(machine),
-      alerts: alertFacts(machine),
-      target: targetFacts(machine),
-      initiator: initiatorFacts(machine),
-      drbd: drbdFacts(machine),
+      // These read files, and most conditions ask for none of them.
+      get site() {
+        return siteOf(machine);
+      },
+      get alerts() {
+        return alertsOf(machine);
+      },
+      get target() {
+        return targetOf(machine);
+      },
+      get initiator() {
+        return initiatorOf(machine);
+      },
+      get drbd() {
+        return drbdOf(machine);
+      },
       sbd: { disks: machine.sbd?.disks ?? [], timeout: (machine.sbd?.watchdogMs ?? 0) / 1000 },
     };
     facts.set(machine, known);
