@@ -32,7 +32,7 @@ export function shallowCopy<T extends object>(value: T): T {
   const keys = Object.keys(value);
   const last = keys.at(-1) ?? '';
   if (INDEX.test(last)) return copyOfNumbered(value as Fields, keys) as T;
-  // biome-ignore lint/style/useObjectSpread: V8 is several times slower at a spread that sees objects of many shapes.
+  // V8 is several times slower at a spread that sees objects of many shapes.
   if (keys.length <= SMALL_KEYS && !Object.hasOwn(value, '__proto__')) return Object.assign({}, value);
   // Without a prototype it starts as a hash table, and `__proto__` is a key like any other.
   const copy: Fields = Object.create(null);

@@ -115,13 +115,17 @@ class Recorder implements ProxyHandler<object> {
       return key in this.fields;
     }
     const isOwn = Object.hasOwn(this.fields, key);
-    if (!this.reads.keys && typeof key === 'string') (this.reads.owned ??= new Map()).set(key, isOwn);
+    if (this.reads.keys || typeof key !== 'string') return isOwn;
+
+    this.reads.owned ??= new Map();
+    this.reads.owned.set(key, isOwn);
     return isOwn;
   }
 
   ownKeys(): string[] {
-    const keys = (this.reads.keys ??= Object.keys(this.fields));
-    return this.reads.isArray ? [...keys, 'length'] : [...keys];
+    const keys = Object.keys(this.fields);
+    this.reads.keys = keys;
+    return this.reads.isArray ? [...keys, 'length'] : keys;
   }
 
   /** Those who list an object ask only whether a key is enumerable, and then read its value. */

@@ -272,7 +272,7 @@ export interface Flow {
  */
 export const connect = remembered(
   followConnection,
-  (_, from, address, port, protocol, flow) =>
+  (_, from, address, port, protocol, flow?) =>
     `${from} ${address} ${port} ${protocol} ${flow?.sourcePort} ${flow?.established}`,
 );
 
