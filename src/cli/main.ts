@@ -65,7 +65,7 @@ Prints a summary with its evidence, then each input's events and decisions with 
 Exits with 0, and with 2 for bad input.
 
   --json         prints one JSON object
-  --markdown     prints the summary as a report to pass on, with all masked that isn't known to be harmless
+  --markdown     prints the summary as a report to pass on, with unknown words and values masked
   --logs         adds the nodes' logs, merged
   --language ko  prints in Korean`,
     run: async (args) => (await import('./incident')).incidentCommand(args),
