@@ -161,6 +161,7 @@ export function StudentRow({
 }
 
 export function Replayed({ verdicts, exam, steps, goals, ownGoals }: VerifiedResult & { goals: Goals }) {
+  const t = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   // A drawn paper numbers its tasks in its own way, so they go by their titles.
   const nameOf = (goal: string) =>
@@ -190,6 +191,7 @@ export function Replayed({ verdicts, exam, steps, goals, ownGoals }: VerifiedRes
             </p>
           );
         })}
+      <p>{t.observed}</p>
       <Steps steps={steps} />
     </>
   );

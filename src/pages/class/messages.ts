@@ -61,6 +61,8 @@ const en = {
   regrade: 'Regrade: only this revision’s goals count',
   overruled:
     'Your course has another revision of this lab, and that one grades. To correct the lab, replace it under Course.',
+  observed:
+    'Grading observes what the machines do, and can’t tell a good imitation from the real thing. If this grade counts, read the commands.',
   unverifiedVerdict: (verdict: string) => `recorded as ${verdict}, not verified`,
   steps: 'Command history',
   fault: 'fault',
@@ -155,6 +157,8 @@ const ko: typeof en = {
   regrade: '다시 채점: 이 리비전의 목표만 집계',
   overruled:
     '과정에 이 실습의 다른 리비전이 있으므로 그 리비전으로 채점합니다. 실습을 수정하려면 과정에서 교체하십시오.',
+  observed:
+    '채점은 머신의 동작을 관찰하므로 잘 흉내 낸 것과 진짜를 구별하지 못합니다. 성적에 반영한다면 명령을 읽어 보십시오.',
   unverifiedVerdict: (verdict) => `기록된 판정: ${verdict}, 검증 안 됨`,
   steps: '명령 기록',
   fault: '장애',
