@@ -1,5 +1,9 @@
 /** Small helpers for searching texts. */
 
+import type { Language } from '../text/translated';
+
+export const languageIn = (text: string): Language => (/\p{Script=Hangul}/u.test(text) ? 'ko' : 'en');
+
 export const unique = <Item>(items: Iterable<Item>): Item[] => [...new Set(items)];
 
 /** What the first group that took part has caught, for each match in some texts. */

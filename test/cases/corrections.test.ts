@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { corrected } from '../../src/authoring/explicit/correct';
-import type { Correction } from '../../src/authoring/explicit/model';
+import type { Correction, Doubt } from '../../src/authoring/explicit/model';
 import { exerciseWarnings } from '../../src/authoring/explicit/open-questions';
 import { planOf } from '../../src/authoring/explicit/plan';
 import { readExplicit } from '../../src/authoring/explicit/read';
@@ -51,8 +51,11 @@ test.each(['placement.md', 'placement-blocks.md'])('%s plays what "must never" i
 });
 
 test('vrrp.md asks how its file is written, and about the step that only a sentence gives', SLOW, async () => {
-  const { importer, answer, questions, steps, cells } = await opened(read('vrrp.md'));
-  expect(questions).toMatchObject([{ doubt: 'machine' }, { doubt: 'write', steps: [3] }]);
+  const { importer, answer, steps, cells } = await opened(read('vrrp.md'));
+  const doubted = (doubt: Doubt) =>
+    steps.flatMap(({ index, reading }) => (reading.doubts.includes(doubt) ? index : []));
+  expect([doubted('run'), doubted('write')]).toEqual([[], [3]]);
+  expect(doubted('machine')).not.toEqual([]);
 
   const sentence = planOf(cells).find((item) => item.text.includes('BACKUP'));
   expect(sentence?.steps).toEqual([]);

@@ -10,7 +10,7 @@ import { stampOf } from '../explicit/open-questions';
 import { readExplicit } from '../explicit/read';
 import { fieldsOf, goalIds, withItems, yamlText } from '../lab-yaml';
 import { IMPORT, type ImportProgress } from '../messages';
-import { unique } from '../patterns';
+import { languageIn, unique } from '../patterns';
 import { addProposals, idsFor } from '../proposals/add-proposals';
 import type { Proposal, Proposed } from '../proposals/proposal';
 import { propose } from '../proposals/propose';
@@ -19,7 +19,7 @@ import type { Built } from './built-start';
 import { keptProposals, withChangedGoals } from './changed-goals';
 import type { Command } from './command';
 import { failedLines } from './failures';
-import { labText, languageOf } from './lab-text';
+import { labText } from './lab-text';
 import { blindSpotNotes, gradingNotes, unevenNotes, visibleAnswerNotes } from './notes';
 import { type Commands, commandsOf, passagesOf } from './passages';
 import type { Player } from './player';
@@ -69,7 +69,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
   const { settings, steps } = exercise;
   const commands = commandsOf(exercise);
   const passages = passagesOf(exercise, commands);
-  const language = languageOf(passages);
+  const language = languageIn(passages.flatMap(({ part }) => part.lines).join());
   const title = exercise.title ?? titleOf(passages) ?? titleOfFile(file);
 
   const rehearsal = await rehearsalOf(start.begun, steps, commands, await player.play(exercise));

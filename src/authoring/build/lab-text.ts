@@ -1,4 +1,3 @@
-import type { Language } from '../../text/translated';
 import { fenced } from '../explicit/fences';
 import { type Command, loginOf, type Passage, SHELL } from './command';
 import { accountOpenedBy } from './script-form';
@@ -7,9 +6,6 @@ import { headingText, UNDERLINE } from './title';
 const HEADING = /^#{1,6} /;
 
 const block = (info: string, lines: readonly string[]) => [...fenced(info, lines), ''];
-
-export const languageOf = (passages: readonly Passage[]): Language =>
-  passages.some(({ part }) => /\p{Script=Hangul}/u.test(part.lines.join())) ? 'ko' : 'en';
 
 /** Each machine has a terminal of its own, which is root's. So nobody logs in or out, and a user's command goes through `su`. */
 function linesToType({ command, input }: Command, ofUser?: string): string[] {

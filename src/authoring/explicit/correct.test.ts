@@ -66,7 +66,7 @@ test.each<[string, string, Correction, string]>([
 
 test("confirming the plan doesn't choose how a file is written", () => {
   const markdown = corrected(block('text a file=/etc/motd add ask=run,machine,write', 'Hi'), { kind: 'confirmPlan' });
-  expect(readExplicit(markdown).questions).toMatchObject([{ doubt: 'write' }]);
+  expect(readExplicit(markdown).steps.flatMap(({ reading }) => reading.doubts)).toEqual(['write']);
 });
 
 test('any answer fits into the mark of a command in a sentence', () => {

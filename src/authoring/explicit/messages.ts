@@ -1,18 +1,4 @@
 import { say } from '../../text/mistake';
-import type { Translated } from '../../text/translated';
-import type { Doubt } from './model';
-
-export const QUESTIONS: Readonly<Record<Doubt, Translated>> = {
-  run: {
-    ko: '실행할 단계와 보여 주기만 할 단계를 맞게 구분했습니까?',
-    en: 'Are the right steps run, and the right ones only shown?',
-  },
-  machine: { ko: '이 단계를 실행할 머신이 맞습니까?', en: 'Do these steps run on the right machines?' },
-  write: {
-    ko: '이미 있는 파일입니다. 내용을 바꿉니까, 덧붙입니까?',
-    en: 'These files exist already. Is each replaced, or added to?',
-  },
-};
 
 /** In a question, `words` state the guess, and `other` the alternative. */
 export const EXPLICIT = {

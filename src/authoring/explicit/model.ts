@@ -1,6 +1,5 @@
 /** An exercise as explicit Markdown states it. All of it is plain data. The syntax is in docs/reference/explicit-markdown.md. */
 import type { Problem } from '../../lab/format/problem';
-import type { Translated } from '../../text/translated';
 import type { Fields } from '../lab-yaml';
 
 /** The explicit Markdown's name among a lab's files. */
@@ -111,13 +110,6 @@ export interface Settings {
   readonly guessed?: Readonly<Record<string, string>>;
 }
 
-/** All the steps with one kind of doubt. */
-export interface Question {
-  readonly doubt: Doubt;
-  readonly text: Translated;
-  readonly steps: readonly number[];
-}
-
 export interface ExplicitExercise {
   readonly title?: string;
   /** In minutes. */
@@ -125,7 +117,6 @@ export interface ExplicitExercise {
   readonly settings: Settings;
   readonly cells: readonly Cell[];
   readonly steps: readonly ExerciseStep[];
-  readonly questions: readonly Question[];
   /** Wrong settings, and fences that don't say enough. Nothing is built while there are any. */
   readonly problems: readonly Problem[];
 }

@@ -4,8 +4,8 @@ import { commandsIn } from './commands';
 import { FENCE, type Fenced, fencedAt } from './fences';
 import { frontMatterOf, normalized } from './front-matter';
 import { marksIn, withoutMarks } from './marks';
-import { EXPLICIT, QUESTIONS } from './messages';
-import { type Cell, DOUBTS, EXERCISE_FILE, type ExerciseStep, type ExplicitExercise, type Reading } from './model';
+import { EXPLICIT } from './messages';
+import { type Cell, EXERCISE_FILE, type ExerciseStep, type ExplicitExercise, type Reading } from './model';
 import { continued, newStep } from './print';
 import { KEYWORDS, readWords, type Words } from './words';
 
@@ -110,11 +110,6 @@ export function readExplicit(markdown: string, file = EXERCISE_FILE): ExplicitEx
 
   const { cells } = reader;
   const steps = cells.flatMap((cell) => cell.steps);
-  const questions = DOUBTS.map((doubt) => ({
-    doubt,
-    text: QUESTIONS[doubt],
-    steps: steps.flatMap(({ reading, index }) => (reading.doubts.includes(doubt) ? index : [])),
-  }));
 
   return {
     title,
@@ -122,7 +117,6 @@ export function readExplicit(markdown: string, file = EXERCISE_FILE): ExplicitEx
     settings,
     cells,
     steps,
-    questions: questions.filter((question) => question.steps.length > 0),
     problems: [...problems.map((problem) => ({ ...problem, file })), ...reader.problems],
   };
 }

@@ -6,7 +6,7 @@ import { planSite, type Site } from '../../lab/format/site/plan';
 import type { Language, Translated } from '../../text/translated';
 import { type FrontMatter, frontMatterOf, normalized } from '../explicit/front-matter';
 import { ASSUMED, IMPORT } from '../messages';
-import { captures } from '../patterns';
+import { captures, languageIn } from '../patterns';
 import { prerequisitesOf, setupScript } from '../prerequisites';
 import { assumesCluster, givenPassword } from '../prerequisites/cluster';
 import { ADDRESS } from '../site/addresses';
@@ -69,7 +69,7 @@ export async function readDocument({ file, text }: Exercise): Promise<Document> 
   const isCommand = await commandTest();
   const source = sourceOf(matter.body, entriesByPart(matter.body, isCommand));
   checkCount(file, source.entries.length);
-  return { file, matter, language: /\p{Script=Hangul}/u.test(matter.body) ? 'ko' : 'en', source, isCommand };
+  return { file, matter, language: languageIn(matter.body), source, isCommand };
 }
 
 export function checkCount(file: string, commands: number): void {

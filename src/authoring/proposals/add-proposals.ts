@@ -1,5 +1,6 @@
 import type { Language } from '../../text/translated';
 import { fieldsOf, uniqueId, withItems } from '../lab-yaml';
+import { languageIn } from '../patterns';
 import type { ProposedGoal } from './goal-of';
 import type { Proposal, Tolerated } from './proposal';
 
@@ -37,8 +38,7 @@ export function addProposals(
 /** A lab with a plain title is written in one language. */
 function onlyLanguageOf(source: string): Language | undefined {
   const { title } = fieldsOf(source);
-  if (typeof title !== 'string') return undefined;
-  return /\p{Script=Hangul}/u.test(title) ? 'ko' : 'en';
+  return typeof title === 'string' ? languageIn(title) : undefined;
 }
 
 const inOneLanguage = (goal: ProposedGoal, language: Language) => ({

@@ -7,7 +7,8 @@ import { wordsOf } from '../../../authoring/explicit/words';
 export type Row = [ExerciseStep, ...ExerciseStep[]];
 
 export const needsConfirmation = (exercise: ExplicitExercise | null): boolean =>
-  exercise !== null && (exercise.settings.unconfirmed === true || exercise.questions.length > 0);
+  exercise !== null &&
+  (exercise.settings.unconfirmed === true || exercise.steps.some(({ reading }) => reading.doubts.length > 0));
 
 const isInBlock = (step: ExerciseStep) => step.form === 'block' && isCommandStep(step);
 

@@ -1,3 +1,4 @@
+import { languageIn } from '../../../authoring/patterns';
 import type { Scenario, Ticket } from '../../../authoring/scenario/model';
 import type { Language } from '../../../text/translated';
 
@@ -9,7 +10,6 @@ export function withTicket(all: Tickets, shown: Language, ticket: Ticket): { tic
   const words = ticket.title + ticket.text;
   if (words === '') return { tickets: others, language: shown };
 
-  const written = /\p{Script=Hangul}/u.test(words) ? 'ko' : 'en';
-  const language = Object.keys(others).length === 0 ? written : shown;
+  const language = Object.keys(others).length === 0 ? languageIn(words) : shown;
   return { tickets: { ...others, [language]: ticket }, language };
 }
