@@ -13,7 +13,8 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
   return [
     // Bundles the command once, instead of in each check that finds no bundle.
     { name: 'command', command: quorate('--version'), run: 'quick' },
-    { name: 'build', command: tool('vite', 'build', '--logLevel', 'warn') },
+    // It makes the start worlds on every core. A test that ran meanwhile would make them again, instead of finding them cached.
+    { name: 'build', command: tool('vite', 'build', '--logLevel', 'warn'), cores: setting.cores },
     ...vitestChecks(setting),
     ...contentChecks(),
     ...browserChecks(setting),
