@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 }, actionTimeout: 15_000 });
@@ -98,7 +98,7 @@ test("a student's page runs no script and loads nothing real; pcsd's buttons act
 
   await go('https://node1:2224');
   await expect(status).toContainText('self-signed');
-  expect((await new AxeBuilder({ page }).include('.browser').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('.browser').analyze()).violations).toEqual([]);
   await panel.getByRole('button', { name: 'Accept the certificate' }).click();
   await site.getByLabel('Username').fill('hacluster');
   await site.getByLabel('Password').fill('centos');

@@ -1,12 +1,12 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { sealed } from '../src/engine/class/result';
+import { axeOf } from './axe';
 import { checkResults, downloaded, handIn, openBySearch, rowOf, tamper } from './class';
 import { LabColumn } from './lab-column';
 import { Student } from './student';
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+  const { violations } = await axeOf(page).exclude('.xterm').analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
 }
 

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { Student } from './student';
 
 /** A question's first run has to build its cluster. */
@@ -8,7 +8,7 @@ const BUILD_TIMEOUT = { timeout: 60_000 };
 const button = (within: Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).include('.course, .site-content').analyze();
+  const { violations } = await axeOf(page).include('.course, .site-content').analyze();
   expect(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))).toEqual([]);
 }
 

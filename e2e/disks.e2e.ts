@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { Student } from './student';
 
 test('a LUN in the topology shows who has it, with which key, and who sees an old partition table', async ({
@@ -29,7 +29,7 @@ test('a LUN in the topology shows who has it, with which key, and who sees an ol
   const other = panel.locator('[data-viewer=node2]');
   await expect(other).toContainText('older partition table');
   expect(
-    (await new AxeBuilder({ page }).include('.topology-panel').analyze()).violations.filter(
+    (await axeOf(page).include('.topology-panel').analyze()).violations.filter(
       ({ impact }) => impact === 'serious' || impact === 'critical',
     ),
   ).toEqual([]);

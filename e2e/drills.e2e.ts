@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { checkResults, handIn, rowOf, tamper } from './class';
 import { LabColumn } from './lab-column';
 import { Student } from './student';
@@ -7,7 +7,7 @@ import { Student } from './student';
 test.use({ viewport: { width: 1366, height: 768 } });
 
 async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+  const { violations } = await axeOf(page).exclude('.xterm').analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
 }
 

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -85,7 +85,7 @@ test('a prediction is asked for, held against what happened, and kept', async ({
   await expect(quorum).toContainText('Incorrect. Actual result: none');
   await expect(page.locator('.prediction')).toContainText('quorum 0/1 · fencing 1/1 · placement 1/1');
   await expect.poll(() => overlaps(page)).toBe(0);
-  expect((await new AxeBuilder({ page }).include('.fault-panel').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('.fault-panel').analyze()).violations).toEqual([]);
 
   await button(page, 'Explain the quorum').click();
   await page.getByLabel('auto_tie_breaker').check();

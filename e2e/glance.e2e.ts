@@ -18,7 +18,7 @@ const SLOW = { timeout: 120_000 };
 
 async function expectGlance(page: Page, screen: string, budget: number): Promise<void> {
   const { all, small } = await wordsInSight(page);
-  await page.screenshot({ path: test.info().outputPath(`${screen}.png`) });
+  if (process.env.SCREENSHOTS) await page.screenshot({ path: test.info().outputPath(`${screen}.png`) });
   test.info().annotations.push({ type: screen, description: `${all.length} words, ${small.length} small` });
 
   expect(all.length).toBeGreaterThan(0);

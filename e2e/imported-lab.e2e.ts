@@ -2,12 +2,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { zipSync } from 'fflate';
 import type { LabFiles } from '../src/lab/format/files';
 import { packLink, packZip } from '../src/lab/format/pack';
 import { readFolder } from '../tools/build/labs';
+import { axeOf } from './axe';
 import { drop } from './drop';
 import { Student } from './student';
 
@@ -18,7 +18,7 @@ const timed = readFolder('content/templates/test');
 const openLabLink = (page: Page, files: LabFiles) => page.goto(`./#${packLink(files)}`);
 
 async function expectAccessible(page: Page, part: string): Promise<void> {
-  expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include(part).analyze()).violations).toEqual([]);
 }
 
 test('a test from a link is answered by keyboard, kept over a reload, and ends in time', async ({ page }) => {

@@ -1,10 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { gzipSync } from 'fflate';
 import { dummy, ran, testCib } from '../src/pacemaker/scheduler/testcib';
 import { writeArchive } from '../src/programs/text/archive/format';
 import { formatXml } from '../src/xml/format';
+import { axeOf } from './axe';
 import { drop } from './drop';
 import { Student } from './student';
 
@@ -14,7 +14,7 @@ const TOP_BAR = { x: 600, y: 12 };
 test.use({ viewport: { width: 1366, height: 768 } });
 
 async function expectAccessible(page: Page, part: string): Promise<void> {
-  expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include(part).analyze()).violations).toEqual([]);
 }
 
 async function dropOnTerminal(page: Page, path: string): Promise<void> {

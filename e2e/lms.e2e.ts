@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { packLink } from '../src/lab/format/pack';
 import { TestLms, verbOf } from '../test/integration/lms/test-lms';
+import { axeOf } from './axe';
 import { checkResults, downloaded, rowOf } from './class';
 import { LmsPlayer, queryManifest } from './lms-player';
 
@@ -193,7 +193,7 @@ test('a cmi5 package from the command line keeps the rules for assignable units'
 
   const player = await LmsPlayer.cmi5(page, lms);
   await player.expectStatus('LMS: 0%');
-  expect((await new AxeBuilder({ page }).include('.lms > header').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('.lms > header').analyze()).violations).toEqual([]);
   lms.isDown = true;
   await player.type('touch one two');
   await player.expectStatus('HTTP 503');

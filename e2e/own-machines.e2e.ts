@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { LabColumn } from './lab-column';
 import { Student } from './student';
 
@@ -45,7 +45,7 @@ test('a hosts file and the table describe machines, which a link shares', async 
   await page.getByLabel('Prepare all machines').selectOption('cluster');
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(picture).toHaveAttribute('aria-busy', 'false');
-  expect((await new AxeBuilder({ page }).include('main').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('main').analyze()).violations).toEqual([]);
 
   await address.fill('172.20.1.8');
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));

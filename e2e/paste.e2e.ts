@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { axeOf } from './axe';
 
 const sample = (name: string) => readFileSync(`test/pasted/samples/${name}.txt`, 'utf8');
 
@@ -14,7 +14,7 @@ test('pasted text opens as an incident, and stays in the box so that more can be
   ];
   await expect(submit).toBeDisabled();
   await box.fill(sample('status-3'));
-  expect((await new AxeBuilder({ page }).include('.incident-paste').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('.incident-paste').analyze()).violations).toEqual([]);
   await submit.click();
   await expect(page.getByText('The status shows web as stopped or failed.')).toBeVisible();
   await page.getByRole('button', { name: 'Close', exact: true }).click();

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { zipSync } from 'fflate';
+import { axeOf } from './axe';
 import { drop } from './drop';
 import { Student } from './student';
 
@@ -27,7 +27,7 @@ test('a dropped report becomes a copy that fails over', async ({ page }, info) =
   await student.focusTerminal('db-a');
   await student.type('pcs resource update ledger datadir=/srv/new', 'db-a');
   await expect(notes.locator('[data-kind="added"]')).toContainText('value="/srv/new"');
-  expect((await new AxeBuilder({ page }).include('.rehearsal').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('.rehearsal').analyze()).violations).toEqual([]);
 
   await student.focusTerminal('host');
   await student.type('sleep 30; virsh destroy db-b; sleep 60', 'host');

@@ -5,15 +5,7 @@ import { isLeftOpen } from '../test/released/is-left-open';
 import { hashOf, keepsGrade, type Paper, type Progress, storedWork, textOf } from '../test/released/stored';
 import { downloaded, handIn } from './class';
 import { saved } from './live-class';
-import {
-  chooseFile,
-  expect,
-  expectTexts,
-  expectVerdicts,
-  ofEachRelease,
-  PATIENCE_MS,
-  restoreStorage,
-} from './released';
+import { chooseFile, expect, expectTexts, expectVerdicts, PATIENCE_MS, restoreStorage } from './released';
 import { Student } from './student';
 
 /** A release's list names that release's buttons. These are gone, and their links remain. */
@@ -58,7 +50,14 @@ async function expectGrades(page: Page, hash: string, papers: readonly Paper[]):
   }
 }
 
-const RESULTS = ofEachRelease(storedWork('results'), ({ papers }) => papers.some(({ note }) => note));
+/**
+ * test/released/grades.release.test.ts grades every set. The page shows those with notes, and these: the oldest, one that needs
+ * an earlier revision of a course's lab, and one with customers.
+ */
+const SHOWN_RESULTS = ['0.1.0 results-monday', '0.4.0 results-challenge', '1.4.0 results-kiosk'];
+const RESULTS = storedWork('results').filter(
+  ({ name, papers }) => SHOWN_RESULTS.includes(name) || papers.some(({ note }) => note),
+);
 
 for (const { name, folder, lab, papers } of RESULTS)
   test(`${name}: the class page gives the same grades`, async ({ page }) => {

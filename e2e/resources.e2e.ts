@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { type Language, Student } from './student';
 
 /** Three nodes, fencing enabled and no fence device. In a lab, general advice would be withheld. */
@@ -67,7 +67,7 @@ for (const [language, theme] of [
     await student.showTime();
     await expect(page.locator('.timeline-panel')).toContainText(/vip (시작|started)/);
 
-    const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+    const { violations } = await axeOf(page).exclude('.xterm').analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`)).toEqual([]);
   });
 }

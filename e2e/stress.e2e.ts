@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { Student } from './student';
 
 test('the stress test fills its matrix, names a cause, replays a cell and can be cancelled', {
@@ -20,7 +20,7 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
   await panel.getByRole('button', { name: /, Split: node1 \| node2, failed$/ }).click();
   const details = panel.getByRole('region', { name: 'Split: node1 | node2' });
   await expect(details).toContainText(/web is active on several nodes at once.*no fence device/);
-  const { violations } = await new AxeBuilder({ page }).include('.stress-panel').analyze();
+  const { violations } = await axeOf(page).include('.stress-panel').analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
 
   await details.getByRole('button', { name: 'Replay in the topology' }).click();
@@ -52,7 +52,7 @@ test('the search can be cancelled, and shows and replays what it finds', async (
   await page.getByRole('button', { name: 'Search deeper' }).click();
   await expect(search).toHaveAttribute('data-phase', 'done', { timeout: 240_000 });
   await expect(search).toContainText(/web is active on several nodes at once.*This fault alone is enough/);
-  const { violations } = await new AxeBuilder({ page }).include('.stress-search').analyze();
+  const { violations } = await axeOf(page).include('.stress-search').analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
   await search.getByRole('button', { name: 'Replay in the topology' }).first().click();
   await expect(page.locator('.topology-panel')).toContainText('node1 and node2 run web at the same time', {

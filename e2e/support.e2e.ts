@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { Student } from './student';
 
 test.use({ actionTimeout: 15_000 });
@@ -21,7 +21,7 @@ test('the reference opens from the palette and is searched, and a stored setting
   const panel = page.locator('.support');
   await panel.getByRole('searchbox').fill('scsi-target-utils');
   await expect(panel.getByRole('row', { name: /Package/ })).toContainText(/install targetcli.*Not simulated/);
-  expect((await new AxeBuilder({ page }).include('.support').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('.support').analyze()).violations).toEqual([]);
   await panel.getByRole('combobox').selectOption('works');
   await expect(panel.getByRole('status')).toHaveText('No results.');
 });

@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { axeOf } from './axe';
 import { Student } from './student';
 
 async function openTerminal(page: Page): Promise<Student> {
@@ -54,7 +54,7 @@ test('the scrollback can be searched', async ({ page }) => {
   await page.keyboard.press('Shift+Enter');
   await expect(search.getByRole('status')).toHaveText('1 of 11');
   await expect(page.locator('.xterm-rows').getByText('line30', { exact: true })).toBeVisible();
-  expect((await new AxeBuilder({ page }).include('.terminal-search').analyze()).violations).toEqual([]);
+  expect((await axeOf(page).include('.terminal-search').analyze()).violations).toEqual([]);
   await page.keyboard.type('x');
   await expect(search.getByRole('status')).toHaveText('No results');
 

@@ -1,6 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { accessibilityProblems } from './axe';
+import { accessibilityProblems, axeOf } from './axe';
 import { Student } from './student';
 
 test.use({ viewport: { width: 1920, height: 1080 }, reducedMotion: 'no-preference' });
@@ -43,7 +42,7 @@ test('in a failover the machines keep their order, the resource slides, and the 
   ]);
 
   const expectAccessible = async () => {
-    const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
+    const { violations } = await axeOf(page).exclude('.xterm').analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`)).toEqual([]);
   };
   for (const legend of await page.getByRole('button', { name: 'Legend' }).all()) await legend.click();
