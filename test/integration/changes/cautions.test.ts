@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { risksOf } from '../../../src/drills/risks';
 import { restedEnd } from '../../../src/explain/changes/other-changes';
-import { reportCautions } from '../../../src/explain/changes/report-changes';
+import { reportCautions, reportChanges } from '../../../src/explain/changes/report-changes';
 import { Replay } from '../../../src/explain/work/replay';
 import { everydayIf, RELEASE_ONLY } from '../../../src/kernel/test-runs';
 import { readLab } from '../../../src/lab/format/read-lab';
@@ -160,8 +160,10 @@ const CASES = [
 for (const { says, lab: id, risky, safe } of CASES)
   test(`the caution "${says}" follows from its effect`, everydayIf(['lvm', 'first-cluster'].includes(id)), async () => {
     const exercise = await courseLab(id);
+    // A report also plays the lab's solution, which takes far longer than most of these scripts. Later tests cover that.
+    const lab = { ...exercise.lab, solutions: [] };
     const saidFor = async (script: string) =>
-      (await reportOn(exercise, script)).cautions.map(({ text }) => text.en).join();
+      (await reportChanges(lab, workOf(exercise, script))).cautions.map(({ text }) => text.en).join();
 
     expect(await saidFor(risky)).toContain(says);
     expect(await saidFor(safe)).not.toContain(says);
