@@ -6,7 +6,7 @@ const port = Number(process.env.PORT ?? 4173);
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.e2e.ts',
-  // Much of a test is waiting for simulated time, so two keep two cores busy.
+  // For a run by hand. The checks choose the number by the machine's cores.
   workers: 2,
   // A busy machine may lose a race that no user could run; the report still says that it was flaky.
   retries: process.env.CI ? 1 : 0,
