@@ -109,12 +109,12 @@ class Recorder implements ProxyHandler<object> {
   }
 
   has(target: object, key: PropertyKey): boolean {
+    const isOwn = Object.hasOwn(this.fields, key);
     if (this.reads.isArray) {
       // The arrays of a world have no holes.
       this.get(target, 'length');
-      return key in this.fields;
+      return isOwn;
     }
-    const isOwn = Object.hasOwn(this.fields, key);
     if (this.reads.keys || typeof key !== 'string') return isOwn;
 
     this.reads.owned ??= new Map();
@@ -130,7 +130,7 @@ class Recorder implements ProxyHandler<object> {
 
   /** Those who list an object ask only whether a key is enumerable, and then read its value. */
   getOwnPropertyDescriptor(target: object, key: PropertyKey): PropertyDescriptor | undefined {
-    if (!this.has(target, key) || !Object.hasOwn(this.fields, key)) return undefined;
+    if (!this.has(target, key)) return undefined;
     const isField = key !== 'length' || !this.reads.isArray;
     return { value: 0, writable: true, enumerable: isField, configurable: isField };
   }

@@ -52,8 +52,9 @@ test('a remembered answer is always the present one, within a transaction and ac
   const transaction = fc.record({ parent: fc.nat(), changes: fc.array(change, { maxLength: 4 }) });
   const question = fc.tuple(fc.constantFrom(...Object.keys(LOOKS)), path);
   const questions = fc.array(question, { minLength: 1, maxLength: 4 });
+  const runs = fc.tuple(json, json, questions, fc.array(transaction));
 
-  const property = fc.property(json, json, questions, fc.array(transaction), (a, b, asked, transactions) => {
+  for (const [a, b, asked, transactions] of fc.sample(runs, { seed: 1, numRuns: 500 })) {
     const look = (world: World, how: string, names: string[]) => LOOKS[how]?.(at(world, names));
     const ask = remembered(look, (_, how, names) => `${how} ${names}`);
     const worlds: Fields[] = [structuredClone({ a, b })];
@@ -68,8 +69,7 @@ test('a remembered answer is always the present one, within a transaction and ac
       });
       worlds.push(next);
     }
-  });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  }
 });
 
 test('a function runs again only when something that it has read has changed', () => {
