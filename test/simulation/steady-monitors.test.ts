@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { injectFault } from '../../src/faults/inject';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { writeFile } from '../../src/machine/files';
 import { Simulation } from '../../src/simulation/simulation';
+import type { Machine } from '../../src/world/machine';
+import { machinesOf } from '../integration/machines';
 
 async function idleCluster(skips: boolean): Promise<Simulation> {
   const simulation = Simulation.ofFork(await startWorld('after-nfs', 1));
@@ -59,4 +62,24 @@ test("an administrator's own agent is never skipped, since it may read the clock
     ({ kind, facts }) => kind === 'resource.failed' && facts.resource === 'timed',
   );
   expect(failure?.facts.operation).toBe('monitor');
+});
+
+test('a monitor that runs a command of the administrator is never skipped, since it may read a log', async () => {
+  const { simulation, run, onBoth, wait } = machinesOf(await startWorld('after-practice-pair', 1));
+  await onBoth('touch /var/log/job.log');
+  await run(
+    'node1',
+    "pcs resource create job anything binfile=/usr/bin/sleep cmdline_options=infinity 'monitor_hook=! grep -q FATAL /var/log/job.log'",
+  );
+  await wait(200);
+
+  // A shell would leave other traces, which wake the monitors anyway.
+  simulation.runtime.transact((world) => {
+    for (const node of ['node1', 'node2'])
+      writeFile(world.machines[node] as Machine, '/var/log/job.log', 'FATAL\n', { time: world.epoch + world.now });
+  });
+  await simulation.runtime.run(simulation.world.now + 15_000);
+
+  const failures = simulation.world.history.filter(({ kind }) => kind === 'resource.failed');
+  expect(failures.map(({ facts }) => facts.resource)).toContain('job');
 });

@@ -91,6 +91,7 @@ export const fenceDevice: AgentBehaviour = {
     if (action === 'start') register(call, rc === OCF.ok);
     return { ...result, rc };
   },
-  isVolatile: (machine, agent) => fenceAgent(machine, agent.type)?.isVolatile?.(machine, agent) ?? false,
+  isVolatile: (machine, agent, parameters) =>
+    fenceAgent(machine, agent.type)?.isVolatile?.(machine, agent, parameters) ?? false,
   abandon: (call) => fenceAgent(call.machine, call.resource.type)?.abandon?.(question(call)),
 };

@@ -80,7 +80,7 @@ export interface AgentBehaviour {
   /** Puts the resource into a recorded role at once, for a rehearsal. Needed if a start alone doesn't. */
   resume?(call: AgentCall, isPromoted: boolean): void;
   /** Whether the agent's monitor result can change while the world does not, so that its runs must never be skipped. */
-  isVolatile?(machine: Machine, agent: { type: string }): boolean;
+  isVolatile?(machine: Machine, agent: { type: string }, parameters: Readonly<Record<string, string>>): boolean;
 }
 
 /** Finds the agent for a class, provider and type. Returns undefined if it is not installed on the machine. */

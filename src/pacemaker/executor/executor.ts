@@ -456,7 +456,8 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
     repeated: true,
   };
   const agent = find(machine, recurring.primitive);
-  if (!agent?.isVolatile?.(machine, recurring.primitive)) beginRun(world, recurringKey(machine.name, payload.key));
+  if (!agent?.isVolatile?.(machine, recurring.primitive, recurring.parameters))
+    beginRun(world, recurringKey(machine.name, payload.key));
   const needs = agent?.begin(callFor(world, machine, operation)) ?? 0;
   const result =
     needs === 'asynchronous' || needs > INLINE_RUN_MS_MAX ? null : collectResult(world, machine, operation, find);

@@ -14,11 +14,12 @@ interface Scripted extends AgentBehaviour {
   readonly actions: () => Promise<Actions>;
 }
 
-export function scripted(load: () => Promise<{ readonly actions: Actions }>): Scripted {
+/** `hook` is the parameter that gives the monitor a command of the administrator's, which may read the clock or a log. */
+export function scripted(load: () => Promise<{ readonly actions: Actions }>, hook?: string): Scripted {
   let loaded: Actions | undefined;
   return {
     ...script,
-    isVolatile: () => false,
+    isVolatile: (_machine, _agent, parameters) => hook !== undefined && Boolean(entryOf(parameters, hook)),
     async actions() {
       loaded ??= (await load()).actions;
       return loaded;
