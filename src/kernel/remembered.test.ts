@@ -47,14 +47,14 @@ function take(root: Fields, names: readonly string[]): unknown {
   return part;
 }
 
-test('a remembered answer is always the present one, within a transaction and across forks', () => {
+test('a remembered answer is always the present one, within a transaction and across forks', async () => {
   const change = fc.tuple(path, fc.option(json, { nil: undefined }), fc.option(path, { freq: 2 }));
   const transaction = fc.record({ parent: fc.nat(), changes: fc.array(change, { maxLength: 4 }) });
   const question = fc.tuple(fc.constantFrom(...Object.keys(LOOKS)), path);
   const questions = fc.array(question, { minLength: 1, maxLength: 4 });
   const runs = fc.tuple(json, json, questions, fc.array(transaction));
 
-  for (const [a, b, asked, transactions] of fc.sample(runs, { seed: 1, numRuns: 500 })) {
+  for (const [a, b, asked, transactions] of await fc.sample(runs, { seed: 1, numRuns: 500 })) {
     const look = (world: World, how: string, names: string[]) => LOOKS[how]?.(at(world, names));
     const ask = remembered(look, (_, how, names) => `${how} ${names}`);
     const worlds: Fields[] = [structuredClone({ a, b })];
