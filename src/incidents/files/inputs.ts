@@ -16,6 +16,8 @@ export interface Input {
   /** A CIB that was saved by somebody, not by the scheduler. */
   readonly isSnapshot: boolean;
   readonly isDated: boolean;
+  /** It records no time at all, so `time` is only that of the file's last copy, or of the pasting. */
+  readonly isTimeless: boolean;
   readonly hasStatus: boolean;
   /** `admin_epoch`, `epoch` and `num_updates`. */
   readonly version: readonly number[];
@@ -45,10 +47,11 @@ function inputOf({ path, text, time: changed, isFromArchive }: TextFile): Input 
   const time = executed || (isCollectedThen ? Math.max(changed, recorded) : recorded || writtenAt || changed);
   const version = ['admin_epoch', 'epoch', 'num_updates'].map((name) => Number(attribute(name)) || 0);
   const isDated = executed > 0 || isCollectedThen;
+  const isTimeless = !isDated && recorded === 0 && writtenAt === 0;
   const nodes = [...text.matchAll(/<node\s[^>]*/g)].map(([tag]) => tag);
   const dcTag = nodes.find((tag) => /\sid=["']([^"']*)/.exec(tag)?.[1] === attribute('dc-uuid'));
   const dc = /\suname=["']([^"']*)/.exec(dcTag ?? '')?.[1] ?? '';
-  return { path, text, time, dc, isSnapshot, isDated, hasStatus: text.includes('<node_state'), version };
+  return { path, text, time, dc, isSnapshot, isDated, isTimeless, hasStatus: text.includes('<node_state'), version };
 }
 
 const plausible = (time: number) => (time > 0 && time < Date.UTC(9999, 0) ? time : 0);

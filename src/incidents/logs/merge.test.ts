@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Input } from '../files/inputs';
+import { type Input, inputsOf } from '../files/inputs';
 import { mergeLogs } from './merge';
 import { searchLog } from './search';
 
@@ -47,6 +47,16 @@ Jan  1 00:00:05 node1 pacemaker-schedulerd[2]:  notice: Calculated transition 1,
     ['node3', 1],
   ]);
   expect([zone, notices]).toEqual([9 * 3_600_000, []]);
+});
+
+test('a configuration that records no time moves no log into the future', () => {
+  const today = Date.UTC(2027, 0, 10);
+  const { inputs } = inputsOf([{ path: 'cib.xml', text: '<cib epoch="1"/>', time: today, isFromArchive: false }]);
+  const log = { path: 'log', text: 'Mar  3 02:14:10 node1 kernel: x', time: today, isFromArchive: false };
+  const { lines, notices } = mergeLogs([log], inputs, () => {});
+
+  expect(lines[0]?.time).toBe(Date.UTC(2026, 2, 3, 2, 14, 10));
+  expect(notices.map(({ kind }) => kind)).toContain('year-unknown');
 });
 
 test('says when nothing tells the zone', () => {

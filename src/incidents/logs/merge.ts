@@ -66,7 +66,8 @@ export function mergeLogs(
   const rows = files.map(rowCount);
   const share = fairShare(rows);
   const keepsAll = rows.reduce((sum, count) => sum + count, 0) <= keptRows;
-  const dated = inputs[inputs.length >> 1]?.time || dateWithin(files) || (status.time ?? null);
+  const timed = inputs.filter(({ isTimeless }) => !isTimeless);
+  const dated = timed[timed.length >> 1]?.time || dateWithin(files) || (status.time ?? null);
   const byFile = files.map((file, at) => {
     onProgress(at / files.length);
     return parseLog(file, {
