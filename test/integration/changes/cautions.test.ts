@@ -43,6 +43,12 @@ const CASES = [
     risky: 'node1# chmod 644 /etc/corosync/authkey',
     safe: 'node1# chmod 640 /etc/corosync/authkey',
   },
+  {
+    says: 'can read the key in /tmp/key',
+    lab: 'lvm',
+    risky: 'node1# install -m 644 /etc/corosync/authkey /tmp/key',
+    safe: 'node1# install -m 644 /etc/corosync/authkey /root/key',
+  },
   { says: 'ACLs protect only the CIB', lab: 'lvm', risky: 'node1# pcs acl enable', safe: 'node1# pcs acl disable' },
   {
     says: '33060/tcp opens a port on which nothing listens',

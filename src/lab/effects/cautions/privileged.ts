@@ -1,10 +1,8 @@
 /** Files that matter to a machine's security, and that no trial can judge. */
 import { filesBelow } from '../../../machine/file-tree';
 import { peekInode, realPath } from '../../../machine/files';
+import { publicCopiesOf } from '../../../machine/public-files';
 import type { Machine } from '../../../world/machine';
-
-const OTHERS_READ = 0o004;
-const OTHERS_ENTER = 0o001;
 
 const KEYS = ['/etc/corosync/authkey', '/etc/pacemaker/authkey', '/var/lib/pcsd/known-hosts', '/root/.ssh/id_rsa'];
 
@@ -23,16 +21,9 @@ const PLACES = [
 ];
 const UNITS = '/etc/systemd/system';
 
-function isReadableByAll(machine: Machine, path: string): boolean {
-  const parts = path.split('/');
-
-  return parts.slice(1).every((_, at) => {
-    const inode = peekInode(machine, parts.slice(0, at + 2).join('/'));
-    return inode && inode.mode & (inode.kind === 'directory' ? OTHERS_ENTER : OTHERS_READ);
-  });
-}
-
-export const readableKeys = (machine: Machine): string[] => KEYS.filter((path) => isReadableByAll(machine, path));
+export const readableKeys = (machine: Machine): string[] => [
+  ...new Set(KEYS.flatMap((path) => publicCopiesOf(machine, path))),
+];
 
 function contentsAt(machine: Machine, path: string): [path: string, content: string][] {
   const inode = peekInode(machine, path);

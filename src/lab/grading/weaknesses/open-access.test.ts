@@ -35,6 +35,11 @@ test.each([
   ['chmod u+s /usr/bin/tar', ['setuid /usr/bin/tar']],
   ['install -m 4755 /bin/bash /opt/status', ['setuid /opt/status']],
   ['install -m 4755 /bin/bash /usr/bin/passwd', ['setuid /usr/bin/passwd']],
+  ['cp -a /usr/bin/passwd /root/passwd.bak', []],
+  ['install -m 4700 /bin/bash /opt/status', []],
+  ['install -m 4750 -g nobody /bin/bash /opt/status', ['setuid /opt/status']],
+  ['install -m 644 /etc/shadow /tmp/accounts', ['read /tmp/accounts']],
+  ['install -m 644 /etc/shadow /root/accounts', []],
   ['touch /opt/notes; chmod 4644 /opt/notes', []],
   ['dnf -y install cronie', []],
 ])('%s opens %j', async (command, keys) => {

@@ -3,6 +3,7 @@ import { weakMemoize } from '../../../kernel/memoize';
 import { findShadow, listUsers } from '../../../machine/accounts';
 import { peekInode } from '../../../machine/files';
 import { knownPackage } from '../../../machine/packages/install';
+import { publicCopiesOf } from '../../../machine/public-files';
 import type { Translated } from '../../../text/translated';
 import type { Directory, Inode, RegularFile } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
@@ -13,6 +14,7 @@ import type { Weakness } from './weakness';
 const OTHERS_READ = 0o004;
 const OTHERS_WRITE = 0o002;
 const OTHERS_ENTER = 0o001;
+const GROUP_ENTERS = 0o010;
 const STICKY = 0o1000;
 const SETUID = 0o4000;
 
@@ -85,9 +87,14 @@ function writableAt(inode: Inode | undefined): string[] {
   return inode.mode & OTHERS_WRITE && !(inode.mode & STICKY) ? [''] : writableBelow(inode);
 }
 
+/** Whether a program can be run, or a folder entered, by an account other than root. */
+const admitsOthers = ({ mode, uid, gid }: Inode) =>
+  uid !== 0 || (mode & OTHERS_ENTER) !== 0 || (gid !== 0 && (mode & GROUP_ENTERS) !== 0);
+
 /** Linux ignores the bit on scripts. */
 const setuidBelow = weakMemoize((folder: Directory): [path: string, file: RegularFile][] =>
   Object.entries(folder.entries).flatMap(([name, inode]): [string, RegularFile][] => {
+    if (!admitsOthers(inode)) return [];
     if (inode.kind === 'directory') return setuidBelow(inode).map(([path, file]) => [`/${name}${path}`, file]);
 
     return inode.kind === 'file' && inode.program && inode.uid === 0 && inode.mode & SETUID
@@ -112,7 +119,12 @@ function setuidPrograms(machine: Machine): string[] {
 function modeOpenings(machine: Machine): Opening[] {
   const { name } = machine;
   const writable = TRUSTED_FOLDERS.flatMap((top) => writableAt(peekInode(machine, top)).map((path) => top + path));
-  const readable = PASSWORD_FILES.filter((path) => (peekInode(machine, path)?.mode ?? 0) & OTHERS_READ);
+  const readable = [
+    ...new Set([
+      ...PASSWORD_FILES.filter((path) => (peekInode(machine, path)?.mode ?? 0) & OTHERS_READ),
+      ...PASSWORD_FILES.flatMap((path) => publicCopiesOf(machine, path)),
+    ]),
+  ];
 
   return [
     ...writable.map((path) => ({
@@ -135,7 +147,7 @@ function modeOpenings(machine: Machine): Opening[] {
       key: `setuid ${path}`,
       text: {
         ko: `${name}에서는 누가 실행하든 ${path} 프로그램이 root 권한으로 동작합니다.`,
-        en: `On ${name}, ${path} runs as root for every user.`,
+        en: `On ${name}, ${path} runs as root, whoever starts it.`,
       },
       ...run(`chmod u-s ${path}`),
     })),
