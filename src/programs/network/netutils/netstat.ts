@@ -2,6 +2,7 @@ import { harmless, optionList, unsimulated } from '../../kit/options';
 import { program } from '../../kit/program';
 import { gnu } from '../../options';
 import { portName } from './services-file';
+import { tellUnlistedConnections } from './unlisted-connections';
 
 /** netstat, thin: sockets and routes. */
 export const netstat = program(
@@ -55,6 +56,7 @@ export const netstat = program(
       return `${protocol.padEnd(5)}      0      0 ${local.padEnd(23)} ${remote.padEnd(23)} ${state.padEnd(11)}${holder}\n`;
     };
     if (!given.has('listening') && (given.has('tcp') || both)) {
+      await tellUnlistedConnections(process);
       for (const open of machine.network.connections ?? []) {
         if (!machine.processes[open.pid]) continue;
         const local = `${open.localAddress}:${port(open.localPort, 'tcp')}`;

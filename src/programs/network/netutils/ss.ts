@@ -10,6 +10,7 @@ import { program } from '../../kit/program';
 import { type Column, table } from '../../kit/table';
 import { filled } from '../../kit/table-styles';
 import { portName } from './services-file';
+import { tellUnlistedConnections } from './unlisted-connections';
 
 const OPTIONS = optionList(
   'h: -h, --help',
@@ -128,6 +129,7 @@ export const ss = program(
       );
     const kinds = chosenKinds(options);
     const states = chosenStates(options);
+    if (kinds.includes('tcp') && states.includes('ESTAB')) await tellUnlistedConnections(process);
     const entries = collect(process, options, kinds).filter((entry) => states.includes(entry.state) && filter(entry));
     // A column that would say the same in every row is left out.
     const columns = COLUMNS.filter(
