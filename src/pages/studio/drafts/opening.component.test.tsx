@@ -92,6 +92,16 @@ test('an unconfirmed exercise opens unchanged, and waits for its plan', { timeou
   expect(draftStore.put).not.toHaveBeenCalled();
 });
 
+test('an import that was stopped starts again with the same text', { timeout: 120_000 }, async () => {
+  await openDraft({ ...NOTEBOOK, files: { 'exercise.md': '# A folder\n\nweb1# mkdir /srv/a\n' }, generated: {} });
+  session()?.stop();
+  render(<ScenarioView />);
+
+  await act(async () => fireEvent.click(screen.getByRole('button', { name: 'Import' })));
+  expect(session()?.state.stage).not.toBe('stopped');
+  session()?.stop();
+});
+
 test('the zip of a notebook opens with its files unchanged', { timeout: 120_000 }, async () => {
   const files = unpackZip(readFileSync('test/released/1.2.0/notebook.zip'));
   await beginDraft(files, sourceOf(files));

@@ -21,6 +21,12 @@ export function TextStep() {
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => field.current?.focus(), []);
 
+  const read = () => {
+    readEditedText(session);
+    // An import that was stopped has the same text.
+    if (session.state.stage === 'stopped') session.resume();
+  };
+
   const hideCommands = (isHidden: boolean) => {
     readEditedText(session);
     session.correct({ kind: 'settings', settings: { tasks: isHidden || undefined } });
@@ -45,7 +51,7 @@ export function TextStep() {
   return (
     <Sheet title={settings ? whatStudentsRead : t.paste} tools={tools}>
       <p className="soft">{settings ? t.editNote : t.pasteNote}</p>
-      <form className={styles.text} action={() => readEditedText(session)}>
+      <form className={styles.text} action={read}>
         <label htmlFor="exercise-text">{t.text}</label>
         <textarea
           id="exercise-text"
