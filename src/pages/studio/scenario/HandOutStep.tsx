@@ -98,7 +98,9 @@ function ProvedLab({ scenario, warnings }: { scenario: Scenario; warnings: reado
   const hasWarnings = warnings.length + ways.length > 0 || final?.loose.length;
   const sound = hasWarnings ? t.provedWithWarnings : t.proved;
   const proved = ways.some(({ outcome }) => outcome === 'cures') ? t.provedButBlind : sound;
-  const doing = mayHaveDamage(scenario) && !proof?.lazy ? t.tryingLazy : t.varying;
+  // A lazy way can still show that the test doesn't hold.
+  const triesLazyWays = !final && mayHaveDamage(scenario) && !proof?.lazy;
+  const doing = triesLazyWays ? t.tryingLazy : t.varying;
 
   return (
     <Screen title={final ? (final.holds ? proved : t.notProved) : t.proving}>
@@ -106,7 +108,7 @@ function ProvedLab({ scenario, warnings }: { scenario: Scenario; warnings: reado
         {proof && <Findings proof={proof} warnings={warnings} isFinal={final !== undefined} />}
         {!final && <Waiting text={proof ? doing : t.grading} progress={progress} />}
       </div>
-      {proof && <HandOutLinks isProved={proof.holds} />}
+      {proof && <HandOutLinks isProved={proof.holds && !triesLazyWays} />}
     </Screen>
   );
 }
