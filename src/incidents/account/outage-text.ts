@@ -32,7 +32,9 @@ function sentenceOf(same: readonly Outage[], words: Words, clock: (time: number)
     const span = t.possible(minMs > 0 ? subject.was : subject.mayHave, duration, at(from.earliest), at(to.latest));
     const possible = to.latest < NEVER || outage.isEndInDoubt ? span : `${span} ${t.notBack}`;
     if (Number.isFinite(from.earliest)) return possible;
-    const noticed = t.noticed[cause === 'node' || cause === 'failure' ? cause : 'other'](clock(outage.time));
+    const noticed = t.noticed[cause === 'node' || cause === 'failure' ? cause : 'other'](
+      clock(outage.goneBy ?? outage.time),
+    );
     return `${possible} ${noticed}`;
   }
   if (to.latest === NEVER)

@@ -17,6 +17,8 @@ export interface Outage {
   readonly isOngoing: boolean;
   /** When the cluster noticed or caused it. */
   readonly time: number;
+  /** When its node was certainly gone, if that is later. */
+  readonly goneBy?: number;
   /** `node`: its node was lost or fenced. */
   readonly cause: Change['cause'];
   /** A systemd unit whose process was killed unnoticed, and from whose end `from.earliest` counts. */

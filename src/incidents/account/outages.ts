@@ -335,6 +335,7 @@ function spanOf({ first, all, down, isCutOff, isOngoing }: Gap, to: number, last
     minMs: down.reduce((sum, { earliest, latest }) => sum + latest - earliest, 0),
     isOngoing,
     time,
+    ...(opening.goneBy !== undefined && { goneBy: opening.goneBy }),
     cause: opening.cause,
     before: isFromStart ? null : first.node,
     after: last?.node ?? null,

@@ -15,6 +15,8 @@ export interface Change {
   readonly state: State;
   /** When the cluster noticed or caused it. */
   readonly noticed: number;
+  /** For a node that was not lost before, and so may have run until its fencing succeeded, or until it booted. */
+  readonly goneBy?: number;
   readonly cause: 'operation' | 'failed-stop' | 'failure' | 'node' | 'sighting';
   readonly sources: readonly Source[];
 }
@@ -195,6 +197,7 @@ export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
       return {
         time,
         noticed: Number.isFinite(since) ? since : time,
+        ...(lost === undefined && { goneBy: time }),
         since,
         state: 'down',
         before: 'down',

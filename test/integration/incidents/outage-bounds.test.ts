@@ -31,3 +31,18 @@ test('an outage with only a lower bound has no longer time to explain', async ()
   expect(account).toContain('web was down for at least');
   expect(account).not.toContain('The longer time');
 });
+
+test('a node whose fencing takes long is known to be gone only once that has succeeded', async () => {
+  const fenced = log(
+    'a',
+    `0 pacemaker-controld Result of start operation for vip on a: ok
+    20 pacemaker-schedulerd Cluster node a will be fenced: web failed there`,
+  );
+  const other = log(
+    'b',
+    `160 pacemaker-fenced Operation 'reboot' targeting a by b for pacemaker-controld.1@b: OK (complete)
+    165 pacemaker-controld Result of start operation for vip on b: ok`,
+  );
+
+  expect(await summaryOf(fenced, other)).toContain('Its node was known to be gone by 10:02:40.');
+});
