@@ -256,3 +256,11 @@ test('the CSV calls a sitting passed or not passed, and a lab complete or not', 
 
   expect(rows.map((row) => row.split(',')[1])).toEqual(['"Passed"', '"Not passed"', '"Complete"', '"Not complete"']);
 });
+
+test('a job that was still running is noted beside full points too', () => {
+  const { verified, ...rest } = submission('A', 2);
+  const ungraded = [{ kind: 'job', machine: 'node2', command: 'sleep 3000' }] as const;
+  const roster = rosterOf([{ ...rest, verified: verified && { ...verified, ungraded } }]);
+
+  expect(csvOf(goals, roster, 'en')).toContain('A background job on node2 was still running');
+});

@@ -4,7 +4,6 @@ import { RELEASE } from '../../kernel/release';
 import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import { failureReport } from '../../lab/grading/failure-report';
 import { fullPointsReason } from '../../lab/grading/full-points';
-import { isFullMarks } from '../../lab/grading/grade';
 import type { Score } from '../../lab/grading/score';
 import type { Language } from '../../text/translated';
 import { type Student, studentsOf } from '../gradebook/students';
@@ -210,9 +209,9 @@ export function notesOf(row: Row, language: Language): string {
   return notes.filter(Boolean).join(' ');
 }
 
-/** Unfinished work can explain only missing points. */
+/** Also beside full points, since the rest of a job may undo what has earned them. */
 export function ungradedNotes({ verified }: Submission, language: Language): string[] {
-  if (!verified?.ungraded || isFullMarks(verified.score)) return [];
+  if (!verified?.ungraded) return [];
 
   return [...new Set(verified.ungraded.map(({ kind, machine }) => rosterMessages[language].ungraded[kind](machine)))];
 }
