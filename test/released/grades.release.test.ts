@@ -16,6 +16,8 @@ const BROWSER_NOTE = /(; )?(Same browser as|Somebody joined as) [^;"]*/g;
 /** Until 1.4.0, the CSV worded an exam's standing like a lab's, and left out the notes on shared browsers. */
 const inEarlierWords = (csv: string) =>
   csv.replaceAll('"Not passed"', '"Not complete"').replaceAll('"Passed"', '"Complete"').replace(BROWSER_NOTE, '');
+/** It kept a spreadsheet from finding the ID. The changelog has the upgrade step. */
+const ID_APOSTROPHE = /"'(?=\d+")/g;
 const rowsOf = (csv: string) => Papa.parse(csv, { header: true, skipEmptyLines: true }).data;
 
 /** Opening a class file may migrate it, so the command gets a copy. */
@@ -44,6 +46,6 @@ for (const { name, folder, args, csv } of storedClasses())
     const { rc, stdout, stderr } = await grade(...copies, '--csv');
     expect(rc, stderr).toBe(0);
     expect(rowsOf(inEarlierWords(stdout))).toMatchObject(
-      rowsOf(readFileSync(join(folder, csv), 'utf8').replace(FALSE_NOTE, '')),
+      rowsOf(readFileSync(join(folder, csv), 'utf8').replace(FALSE_NOTE, '').replace(ID_APOSTROPHE, '"')),
     );
   });
