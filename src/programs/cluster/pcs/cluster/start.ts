@@ -14,6 +14,7 @@ import { PcsUsageError } from '../router';
 import { askHosts, oldComplaint, ROOT, requestTimeout } from '../rpc/client';
 import { type KnownHosts, readKnownHosts } from '../rpc/hosts';
 import { hasDevice, isActive, SUBPROCESS_MS, startOn, stopOn } from '../rpc/server';
+import { noticeUnfencedStop } from './unfenced-stop';
 
 /** How often pcs looks whether nodes have started, in ms. */
 const POLL_INTERVAL_MS = 1000;
@@ -160,10 +161,12 @@ export async function stop(pcs: Pcs, args: string[]): Promise<void> {
     if (!pcs.options.force && losesQuorum(pcs.process.world, pcs.process.machineName, null)) {
       throw new PcsError('Stopping the node will cause a loss of the quorum, use --force to override');
     }
+    noticeUnfencedStop(pcs);
     await stopHere(pcs);
     return;
   }
   if (args.length > 0) await checkQuorumLoss(pcs, nodes);
+  noticeUnfencedStop(pcs);
   await stopNodes(pcs, nodes, 'all nodes');
 }
 
