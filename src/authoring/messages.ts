@@ -115,11 +115,11 @@ export const IMPORT = {
     say({
       ko: [
         `다음 내용을 직접 확인하는 목표는 없습니다: ${values.ko}`,
-        '채점하려면 그 값을 본문의 문장에 쓰고 다시 가져오거나, 목표를 추가합니다.',
+        '채점하려면 목표를 추가합니다. 대부분의 파라미터는 본문의 문장에 이름=값 형태로 쓰기만 해도 됩니다.',
       ],
       en: [
         `no goal checks this directly: ${values.en}`,
-        'to grade a value, give it in a sentence and import again, or add a goal',
+        'to grade a value, add a goal; for most parameters, NAME=VALUE in a sentence will do',
       ],
     }),
   literal: (paths: string) =>

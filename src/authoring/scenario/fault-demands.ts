@@ -110,7 +110,7 @@ function staying(service: WatchedService, returning: string, played: Played): Fa
     id: uniqueId(`stays ${service.id}`, []),
     text: DEMANDS.staysPut(service.name),
     demanded: played.subject.raisesStickiness ? 'always' : hasMoved ? 'if-changed' : 'on-request',
-    missed: () => OUTCOMES.movesBack,
+    missed: (run) => (run.moments.some(isAway) ? OUTCOMES.movesBack : OUTCOMES.neverLeaves(returning)),
     met: OUTCOMES.staysPut,
   };
   return atEnd(wording, [{ holds: `!(${cel.runsOn(service.selector, returning)})` }], played);

@@ -160,6 +160,7 @@ export const OUTCOMES = {
   stopsWithoutQuorum: { ko: '쿼럼이 없어 중지', en: 'Stops without quorum' },
   impossible: { ko: '일으킬 수 없는 장애', en: "Can't be tried here" },
   movesBack: { ko: '원래 노드로 돌아감', en: 'Moves back' },
+  neverLeaves: (machine: string) => ({ ko: `${machine}에서 옮겨 가지 않음`, en: `Never leaves ${machine}` }),
   staysPut: { ko: '옮겨 간 노드에 머묾', en: 'Stays where it is' },
   comesBack: { ko: '서비스 재개', en: 'The service comes back' },
   byChance: { ko: '결과가 우연에 달림', en: 'Ends by chance' },

@@ -115,7 +115,8 @@ const en = {
   copyLink: 'Copy the link',
   tryAsStudent: 'Try as a student',
   saveZip: 'Save a zip with solutions',
-  zipNote: 'The zip with solutions and the class page contain your repair. Give students only the link or their zip.',
+  zipNote:
+    'The zip with solutions and the class page contain your repair. Give students only the link or their zip. Those contain your damage, which a student who unpacks them can read.',
   assign: 'Assign to my class',
 
   edited: (files: string) => `Edited by hand, so the steps no longer change: ${files}`,
@@ -235,7 +236,8 @@ const ko: typeof en = {
   copyLink: '링크 복사',
   tryAsStudent: '학생으로 풀어 보기',
   saveZip: '풀이 포함 zip 저장',
-  zipNote: '풀이 포함 zip과 수업 페이지에는 복구 방법이 들어 있습니다. 학생에게는 링크나 학생용 zip만 전달하십시오.',
+  zipNote:
+    '풀이 포함 zip과 수업 페이지에는 복구 방법이 들어 있습니다. 학생에게는 링크나 학생용 zip만 전달하십시오. 여기에도 고장 낸 명령은 들어 있으므로 학생이 풀어 보면 읽을 수 있습니다.',
   assign: '내 수업에 배정',
 
   edited: (files) => `직접 수정한 파일에는 단계의 변경 내용이 반영되지 않습니다: ${files}`,
