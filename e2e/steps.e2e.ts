@@ -49,7 +49,7 @@ test('ticks outlast a fault, the outline fills in, and the finished lab leaves a
   await expect(column.goal('survived')).toBeInViewport({ ratio: 1 });
   await expect(column.nextButton).toBeInViewport({ ratio: 1 });
   await student.type('virsh start node1; sleep 90', 'host');
-  await student.type('chmod 666 /etc/hosts', 'host');
+  await student.type('chmod 664 /etc/hosts', 'host');
   await student.waitForGoals();
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(column.result).toHaveAttribute('data-exam', 'passed', { timeout: 120_000 });
