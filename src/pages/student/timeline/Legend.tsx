@@ -9,7 +9,7 @@ const SAMPLE_TRACK: Track = { left: 0, right: 0, x: (time) => time };
 
 /** Explains the bars, lines and marks of the lanes. */
 export default function Legend() {
-  const { bars, lines, marks } = useMessages(legendMessages);
+  const { bars, blank, lines, marks } = useMessages(legendMessages);
   return (
     <ul className="timeline-legend">
       {bars.map(([kind, text]) => (
@@ -20,6 +20,7 @@ export default function Legend() {
           {text}
         </li>
       ))}
+      <li>{blank}</li>
       {Object.entries(lines).map(([state, text]) => (
         <li key={state}>
           <svg width={20} height={12} aria-hidden="true">

@@ -5,6 +5,7 @@ import type { MarkType } from './lane-model';
 interface LegendMessages {
   /** The colours of the bars. */
   readonly bars: readonly (readonly [BarKind, string])[];
+  readonly blank: string;
   readonly lines: Record<'danger' | 'dc', string>;
   readonly marks: Record<MarkType, string>;
 }
@@ -20,6 +21,7 @@ export const legendMessages: Catalog<LegendMessages> = {
       ['paused', 'paused'],
       ['off', 'off'],
     ],
+    blank: 'blank before a reload: service not recorded',
     lines: {
       danger: 'split brain',
       dc: 'DC',
@@ -49,6 +51,7 @@ export const legendMessages: Catalog<LegendMessages> = {
       ['paused', '멈춤'],
       ['off', '꺼짐'],
     ],
+    blank: '새로 고침 전의 빈 구간: 서비스 기록 없음',
     lines: {
       danger: '스플릿 브레인',
       dc: 'DC',
