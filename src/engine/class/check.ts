@@ -17,7 +17,6 @@ import type { Stage } from '../replay/stage';
 import { hasOutdatedLatch } from '../revisions/legacy';
 import { onFairStart, onStart } from '../revisions/own-start';
 import { type LabHistory, type Lineage, lineageOf, type Revision } from '../revisions/registry';
-import { isInDoubt } from './doubt';
 import { RefusalError } from './refusal';
 import { type Result, sealed } from './result';
 import { runIdOf } from './run';
@@ -203,7 +202,7 @@ async function replayFor(revision: Revision, result: Result, { start }: Lineage,
 
 async function grade(result: Result, replayed: ReplayedResult): Promise<VerifiedResult> {
   const { run, lab, world, verdicts, observer } = replayed;
-  let hasDoubt = verdicts.some(isInDoubt);
+  let hasDoubt = verdicts.some(({ isInDoubt }) => isInDoubt);
   const noteDoubt: ExamProgress = (_done, _of, attempt) => {
     if (attempt?.isUnjudged && attempt.result.verdict === 'failed') hasDoubt = true;
   };

@@ -12,7 +12,6 @@ import { stageOf } from '../replay/stage-of';
 import { simulations } from '../simulations';
 import { checkResult } from './check';
 import { readAs } from './code';
-import { isInDoubt } from './doubt';
 import { handIn } from './hand-in';
 import { resultSchema } from './result';
 
@@ -25,7 +24,7 @@ test('only the goals that fail beside damage which can’t be undone are in doub
   const lab = tinyLab(goals, { gradeAfterRestart: true, world: 'bare' });
   const verdicts = await grade(lab, await restarted(await labWorld(lab, 1, async () => lab)));
 
-  expect(verdicts.map(isInDoubt)).toEqual([false, true, false]);
+  expect(verdicts.map(({ isInDoubt }) => isInDoubt)).toEqual([undefined, true, undefined]);
 });
 
 const labCutting = (machine: string) => ({

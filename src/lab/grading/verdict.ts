@@ -10,6 +10,8 @@ export interface Verdict {
   readonly credit?: number;
   /** It earned this only in a copy, after the `repair` of another goal. */
   readonly isAfterRepair?: true;
+  /** It may fail only because of another goal's damage, which couldn't be undone. */
+  readonly isInDoubt?: true;
   /** Only from `gradeQuickly`: the goal is unsettled because its trials are still to be run. */
   readonly isChecking?: true;
 }

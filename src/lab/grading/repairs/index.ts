@@ -35,7 +35,7 @@ export async function regradeAfterRepairs(
 
   function doubt({ id }: Goal): void {
     const known = verdicts.get(id) as Verdict;
-    verdicts.set(id, { ...known, reason: joined(known.reason, CANNOT_TELL) });
+    verdicts.set(id, { ...known, reason: joined(known.reason, CANNOT_TELL), isInDoubt: true });
   }
 
   async function regrade(copy: World, repairs: readonly Repair[]): Promise<void> {
