@@ -6,6 +6,10 @@ import { peekInode, readFileIfThere } from './files';
 
 const OTHERS_READ = 0o004;
 const OTHERS_ENTER = 0o001;
+/** A shorter text may be in another file by chance. */
+const SECRET_LENGTH_MIN = 16;
+/** A locked account's hash follows a `!`. */
+const HASH_OR_TOKEN = /\$\w+\$[^:\s]+|(?<="token": ")[^"]+/g;
 
 /** Relative paths. Cached for each folder, because a command leaves nearly all of them as they were. */
 const textsBelow = weakMemoize((folder: Directory): [path: string, file: RegularFile][] =>
@@ -17,12 +21,36 @@ const textsBelow = weakMemoize((folder: Directory): [path: string, file: Regular
   }),
 );
 
-/** Where on the system disk every user can read a secret file's content: in the file itself, or in a copy. */
+function isOpenToAll(machine: Machine, folder: string): boolean {
+  const names = folder.split('/');
+  return names.every((_, at) => (peekInode(machine, `${names.slice(0, at + 1).join('/')}/`)?.mode ?? 0) & OTHERS_ENTER);
+}
+
+/** A folder's entries lead to what a mount hides, so each mounted volume is searched from its own root. */
+function publicTexts(machine: Machine): [path: string, file: RegularFile][] {
+  const mounted = (machine.mounts ?? []).map(({ target }) => target).filter((target) => target !== '/');
+
+  return ['', ...mounted].flatMap((top) => {
+    const inode = peekInode(machine, top || '/');
+    if (inode?.kind !== 'directory' || !isOpenToAll(machine, top)) return [];
+
+    return top ? textsBelow(inode).map(([path, file]): [string, RegularFile] => [top + path, file]) : textsBelow(inode);
+  });
+}
+
+/** What gives a file's secret away by itself: a password's hash, a token of pcsd, or else the whole key. */
+function secretsIn(content: string): string[] {
+  const parts = content.match(HASH_OR_TOKEN) ?? [];
+  return [content.trim(), ...parts].filter(({ length }) => length >= SECRET_LENGTH_MIN);
+}
+
+/** Where every user can read a file's secret: in the file itself, or in a copy, also an edited one. */
 export function publicCopiesOf(machine: Machine, secret: string): string[] {
   const content = readFileIfThere(machine, secret);
   if (!content) return [];
 
-  return textsBelow(peekInode(machine, '/') as Directory).flatMap(([path, file]) =>
-    file.content === content ? path : [],
+  const secrets = secretsIn(content);
+  return publicTexts(machine).flatMap(([path, file]) =>
+    file.content === content || secrets.some((part) => file.content.includes(part)) ? path : [],
   );
 }

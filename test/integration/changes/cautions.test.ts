@@ -20,6 +20,7 @@ node1# drbdadm primary --force r0; drbdadm wait-sync r0`;
 const FENCE_NETWORK = 'node1# pcs stonith update kill-node1 ip=192.168.90.1';
 const PERMISSIVE_DOMAIN = 'node1# dnf -y install policycoreutils-python-utils; semanage permissive -a httpd_t';
 const SITE_VOLUME = 'node1# mkdir -p /var/www/site; mkfs.xfs -f /dev/sdc; mount /dev/sdc /var/www/site';
+const LUN = 'node4# mkdir /srv/luns; targetcli backstores/fileio create extra /srv/luns/extra.img 10M';
 const selinuxFile = (mode: string) => `node1# sed -i 's/^SELINUX=.*/SELINUX=${mode}/' /etc/selinux/config`;
 const mirror = (options = '') => MIRROR.replace('OPTIONS', options);
 
@@ -49,6 +50,31 @@ const CASES = [
     risky: 'node1# install -m 644 /etc/corosync/authkey /tmp/key',
     safe: 'node1# install -m 644 /etc/corosync/authkey /root/key',
   },
+  {
+    says: 'can read the key in /tmp/notes',
+    lab: 'lvm',
+    risky: 'node1# cp /etc/corosync/authkey /tmp/notes; echo saved >> /tmp/notes; chmod 644 /tmp/notes',
+    safe: 'node1# sha256sum /etc/corosync/authkey > /tmp/notes',
+  },
+  {
+    says: 'can read the key in /var/www/site/key',
+    lab: 'lvm',
+    risky: `${SITE_VOLUME}; install -m 644 /etc/corosync/authkey /var/www/site/key`,
+    safe: `${SITE_VOLUME}; install -m 644 /etc/corosync/authkey /var/www/site/key; chmod 700 /var/www`,
+  },
+  {
+    says: 'can read the key in /tmp/hosts',
+    lab: 'lvm',
+    risky: 'node1# grep -m 1 token /var/lib/pcsd/known-hosts > /tmp/hosts',
+    safe: 'node1# grep -v token /var/lib/pcsd/known-hosts > /tmp/hosts',
+  },
+  {
+    says: 'mode of /srv/luns/extra.img lets others write',
+    lab: 'lvm',
+    risky: `${LUN}; chmod 666 /srv/luns/extra.img`,
+    safe: `${LUN}; chmod 1777 /srv/luns`,
+  },
+  { says: 'mode of /srv/luns lets others write', lab: 'lvm', risky: `${LUN}; chmod 777 /srv/luns`, safe: LUN },
   { says: 'ACLs protect only the CIB', lab: 'lvm', risky: 'node1# pcs acl enable', safe: 'node1# pcs acl disable' },
   {
     says: '33060/tcp opens a port on which nothing listens',

@@ -17,7 +17,7 @@ import { clusterEntries } from '../../grading/state/cluster';
 import { clustersByName } from '../cibs';
 import { factOf } from '../facts';
 import { privilegedFiles, readableKeys } from './privileged';
-import { worldWritablePaths } from './writable';
+import { worldWritablePaths, writableLunPaths } from './writable';
 
 type Condition = (world: World) => string[];
 
@@ -103,6 +103,8 @@ export const withPermissiveSelinux = onMachines((_, machine) =>
 export const withoutFirewall = machinesThat(lacksFirewall);
 
 export const worldWritable = onMachines((_, machine) => worldWritablePaths(machine));
+
+export const writableLuns = onMachines((_, machine) => writableLunPaths(machine));
 
 export const exposedKeys = onMachines((_, machine) => readableKeys(machine));
 

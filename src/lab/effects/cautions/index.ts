@@ -47,6 +47,7 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   selinuxPermissive: { causedBy: acts.relaxedSelinux, standsIn: conditions.withPermissiveSelinux },
   selinuxOffAtBoot: condition(conditions.withoutSelinuxAtBoot),
   worldWritable: condition(conditions.worldWritable),
+  writableLun: condition(conditions.writableLuns),
   exposedKey: condition(conditions.exposedKeys),
   unjudgedPrivilege: { causedBy: acts.privilegedEdits, standsIn: weakMemoize(conditions.privileged) },
   addressTwice: condition(conditions.awaitedTwice),
@@ -72,6 +73,7 @@ const WEAKENING: readonly CautionId[] = [
   'writeBack',
   'selinuxOffAtBoot',
   'worldWritable',
+  'writableLun',
   'exposedKey',
   'fenceNetwork',
 ];

@@ -24,6 +24,8 @@ const en = {
     `/etc/selinux/config on ${machines} keeps SELinux from enforcing after every reboot. Set SELINUX=enforcing, and correct the label or boolean that was in the way.`,
   worldWritable: (paths: string) =>
     `The mode of ${paths} lets others write. Any user who can get there can change a script or a page, or forge a log. Give write access only to the account that needs it.`,
+  writableLun: (paths: string) =>
+    `The mode of ${paths} lets others write. Any user who can get there can change a LUN's data, whatever its ACLs allow. Give write access only to root.`,
   exposedKey: (paths: string) =>
     `Every user can read the key in ${paths}, and can then pose as this machine. Let only its owner read it.`,
   unjudgedPrivilege: (paths: string) =>
@@ -80,6 +82,8 @@ const ko: typeof en = {
     `${machines}의 /etc/selinux/config 설정 때문에 재부팅한 뒤에도 SELinux가 정책을 강제하지 않습니다. SELINUX=enforcing으로 되돌리고, 문제가 된 레이블이나 불리언을 고치십시오.`,
   worldWritable: (paths) =>
     `${paths} 경로의 쓰기 권한이 모든 사용자에게 열려 있습니다. 이 경로에 접근할 수 있으면 누구든 스크립트나 페이지를 바꾸거나 로그를 위조할 수 있습니다. 쓰기 권한은 필요한 계정에만 주십시오.`,
+  writableLun: (paths) =>
+    `${paths} 경로의 쓰기 권한이 모든 사용자에게 열려 있습니다. 이 경로에 접근할 수 있으면 누구든 ACL과 상관없이 LUN의 데이터를 바꿀 수 있습니다. 쓰기 권한은 root에게만 주십시오.`,
   exposedKey: (paths) =>
     `모든 사용자가 ${paths} 파일의 키를 읽고 이 머신인 것처럼 접속할 수 있습니다. 소유자만 읽을 수 있게 하십시오.`,
   unjudgedPrivilege: (paths) =>

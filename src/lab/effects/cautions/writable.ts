@@ -1,6 +1,6 @@
-/** The scripts, log folders and web sites that every user can write to. */
+/** The scripts, log folders, web sites and LUNs that every user can write to. */
 import { weakMemoize } from '../../../kernel/memoize';
-import { peekInode } from '../../../machine/files';
+import { peekInode, realPath } from '../../../machine/files';
 import type { Directory, Inode } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 
@@ -55,3 +55,16 @@ export const worldWritablePaths = (machine: Machine): string[] => [
   ...new Set(guardedFoldersOf(machine).flatMap((path) => openFolders(path, peekInode(machine, path)))),
   ...scriptsBelow(machine.root).writable.map((path) => path || '/'),
 ];
+
+/** The files and devices behind backstores, and the folders in which anybody can replace one. */
+export function writableLunPaths(machine: Machine): string[] {
+  const paths = (machine.lio?.backstores ?? []).flatMap(({ path }) =>
+    path && peekInode(machine, path) ? realPath(machine, path) : [],
+  );
+  const admitsChanges = (path: string) => {
+    const inode = peekInode(machine, path);
+    return inode && isOpen(inode) && !(inode.kind === 'directory' && inode.mode & STICKY);
+  };
+
+  return [...new Set(paths.flatMap((path) => [path, path.replace(/\/[^/]*$/, '') || '/']))].filter(admitsChanges);
+}

@@ -40,6 +40,11 @@ test.each([
   ['install -m 4750 -g nobody /bin/bash /opt/status', ['setuid /opt/status']],
   ['install -m 644 /etc/shadow /tmp/accounts', ['read /tmp/accounts']],
   ['install -m 644 /etc/shadow /root/accounts', []],
+  ['(cat /etc/shadow; echo saved) > /tmp/accounts', ['read /tmp/accounts']],
+  ['grep ^root: /etc/shadow > /tmp/accounts', ['read /tmp/accounts']],
+  ['grep ^root: /etc/shadow | cut -d: -f2 > /tmp/hash', ['read /tmp/hash']],
+  ['grep ^nobody: /etc/shadow > /tmp/accounts', []],
+  ['cut -d: -f1,3 /etc/shadow > /tmp/accounts', []],
   ['touch /opt/notes; chmod 4644 /opt/notes', []],
   ['dnf -y install cronie', []],
 ])('%s opens %j', async (command, keys) => {
