@@ -11,6 +11,7 @@ const PHRASES = [...SYSTEM_PHRASES, ...NETWORK_PHRASES, ...STORAGE_PHRASES, ...C
 /** A lab's author may write any key. */
 const OTHER = valued('**', ['"$1"', '"$1" 값']);
 const AT_BOOT = /^(?!file )(.+) (?:permanent|at boot)$/;
+const FILE_MODE = /^file .+ mode$/s;
 const LENGTH_MAX = 200;
 
 export function shortened(text: string): string {
@@ -23,6 +24,9 @@ export function shortened(text: string): string {
 
 /** Marks a value, so that a word such as "wrong" isn't read as part of its sentence. */
 export const asCode = (value: string): string => `\`${shortened(value).replaceAll('`', "'")}\``;
+
+/** Stored labs compare a mode without its leading zeros, so only its wording has them. */
+const spelled = (key: string, value: Value) => (FILE_MODE.test(key) ? String(value).padStart(3, '0') : String(value));
 
 /** A clause without its machine and full stop, for a fact's value or an entry of the check `state`. */
 export function statementOf(key: string, value: Value, resource = '', show = shortened): Translated {
@@ -38,7 +42,7 @@ export function statementOf(key: string, value: Value, resource = '', show = sho
     if (mark === 'r') return resource;
     if (mark === 'o') return `${names[1]}${['st', 'nd', 'rd'][Number(names[1]) - 1] ?? 'th'}`;
     if (mark === 'l') return shortened(String(value).replaceAll(' ', ', '));
-    return mark === 'v' ? show(String(value)) : shortened(names[Number(mark)] ?? '');
+    return mark === 'v' ? show(spelled(key, value)) : shortened(names[Number(mark)] ?? '');
   };
 
   return inBoth((language) => {
