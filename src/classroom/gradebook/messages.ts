@@ -37,6 +37,8 @@ const en = {
   problems: {
     unreadable: 'The roster can’t be read. Save it as CSV or .xlsx, with at most 5 MB.',
     encoding: 'The roster’s encoding may be Korean (CP949) or Western (Windows-1252). Save it as CSV UTF-8 or .xlsx.',
+    controlCharacter:
+      'The roster contains a NUL or another control character, so it is damaged or isn’t text. Open it in a spreadsheet, and save it as CSV UTF-8 or .xlsx.',
     damagedRoster: 'The roster’s file is damaged or incomplete. Download or save it again.',
     quotes: 'The roster has a quotation mark that is never closed.',
     header: 'The roster’s column of names can’t be identified. Put the heading “Name” above it.',
@@ -76,6 +78,8 @@ const ko: typeof en = {
     unreadable: '명단을 읽을 수 없습니다. 5 MB 이하의 CSV 또는 .xlsx 파일로 저장하십시오.',
     encoding:
       '명단의 인코딩이 한국어(CP949)인지 서유럽어(Windows-1252)인지 알 수 없습니다. CSV UTF-8이나 .xlsx로 저장하십시오.',
+    controlCharacter:
+      '명단에 NUL 같은 제어 문자가 있습니다. 손상되었거나 텍스트가 아닌 파일입니다. 스프레드시트에서 열어 CSV UTF-8이나 .xlsx로 저장하십시오.',
     damagedRoster: '명단 파일이 손상되었거나 잘렸습니다. 다시 내려받거나 저장하십시오.',
     quotes: '명단에 닫히지 않은 따옴표가 있습니다.',
     header: '명단에서 이름 열을 찾을 수 없습니다. 이름 열의 맨 위에 “이름”이라고 적으십시오.',

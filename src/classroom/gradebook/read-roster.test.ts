@@ -91,3 +91,7 @@ test('a workbook’s IDs are read as they are displayed, and the rows of another
 test('a roster that reads as Korean and as Western text is refused for that reason', () => {
   expect(() => read(Buffer.from('Name,ID\n\xc3\xd6A,1\n', 'latin1'))).toThrow(new GradebookError('encoding'));
 });
+
+test('a NUL character is named as the reason for a refusal', () => {
+  expect(() => read(Buffer.from('Name,ID\nJane\0 Doe,1\n'))).toThrow(new GradebookError('controlCharacter'));
+});

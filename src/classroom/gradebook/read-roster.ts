@@ -105,7 +105,8 @@ function tablesIn(bytes: Uint8Array): Table[] {
     if (entries) return sheetsOf(entries).map((rows) => ({ rows }));
     // Western Excel saves Windows-1252.
     const text = decodeText(bytes, 'windows-1252').replace(/^"?sep=."?\n/i, '');
-    if (/[\x00-\x08]|^\s*(%PDF|[{<[])/.test(text)) throw new GradebookError('unreadable');
+    if (/^\s*(%PDF|[{<[])/.test(text)) throw new GradebookError('unreadable');
+    if (/[\x00-\x08]/.test(text)) throw new GradebookError('controlCharacter');
     // Papa Parse's own detection gives up at a title or a total, which has fewer cells, and divides "Doe, Jane".
     return SEPARATORS.map((delimiter) => {
       const tight = text.replace(new RegExp(`(^|[${delimiter}]) +"`, 'gm'), '$1"');
