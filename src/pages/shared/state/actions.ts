@@ -2,7 +2,7 @@ import type { FaultRequest, PowerAction, Requests } from '../../../engine/protoc
 import type { Speed } from '../../../engine/view';
 import type { Translated } from '../../../text/translated';
 import { getMessages } from '../../messages';
-import type { MachineTerminal, TypingOptions } from '../terminals/machine-terminal';
+import type { MachineTerminal } from '../terminals/machine-terminal';
 import { engine } from './engine';
 import { prepareWorld, redoStep, undoStep } from './entry';
 import { requestPrediction } from './predictions';
@@ -89,10 +89,10 @@ export const act = {
     void engine().ask('lab.watch', { trial }).catch(showError);
   },
   /** Types text into a machine's terminal without running it. */
-  type: (machine: string, text: string, options?: TypingOptions) => {
+  type: (machine: string, text: string) => {
     showTerminal(machine);
     if (useSession.getState().view.playback?.isDebugging) sessionActions.queueForCopy(text);
-    else terminalOf?.(machine).type(text, options);
+    else terminalOf?.(machine).type(text);
   },
   showTerminal: (machine: string) => showTerminal(machine),
   showTopology: () => revealTopology(),

@@ -28,7 +28,7 @@ export function WaitingLines({ typist, onDone }: { typist: Typist; onDone: () =>
       <code title={text}>{first}</code>
       {others.length > 0 && <span>+{others.length}</span>}
       {isOtherPrompt && button(terminal.typeHere, () => typist.typeNow())}
-      {button(app.cancel, () => typist.cancel())}
+      {button(app.cancel, () => typist.cancel('skipped'))}
     </div>
   );
 }

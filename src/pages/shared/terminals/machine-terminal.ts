@@ -34,11 +34,6 @@ const WEBGL_AFTER_MS = 3_000;
 /** Counts the inputs that went to several terminals. */
 let lastStroke = 0;
 
-export interface TypingOptions {
-  /** The text doesn't wait for a running command to end. A lecturer's remote control sends its Enter right behind. */
-  readonly mayRun?: boolean;
-}
-
 /**
  * One terminal of a machine. It lives outside React for the lifetime of the page. Panels adopt its DOM node, so the
  * screen and scrollback survive layout changes.
@@ -56,7 +51,6 @@ export class MachineTerminal {
   #focusWanted = false;
   /** Keys that were pressed after text that waits for a new shell, and must not overtake it. */
   #keysAfterText = '';
-  #mayRun = false;
   #visible = false;
   #isRendered = true;
   #webgl: { dispose(): void } | null = null;
@@ -207,9 +201,8 @@ export class MachineTerminal {
   }
 
   /** Puts text on the command line without running it, waiting for the prompt if necessary. */
-  type(text: string, { mayRun = false }: TypingOptions = {}): void {
+  type(text: string): void {
     this.#shell.reopen();
-    this.#mayRun = mayRun;
     this.#keysAfterText = '';
     // The Enter that follows goes to the others too, and would run what was half typed there.
     for (const other of this.group ?? []) if (other !== this) other.typist.eraseLine();
@@ -235,7 +228,7 @@ export class MachineTerminal {
 
     const keys = this.#keysAfterText;
     this.#keysAfterText = '';
-    if (this.#mayRun || keys !== '') this.typist.typeNow();
+    if (keys !== '') this.typist.typeNow();
     else this.typist.update();
     if (keys !== '') this.#send(keys);
   }

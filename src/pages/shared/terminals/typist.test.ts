@@ -14,8 +14,17 @@ const SCREENS = {
 
 function terminalShowing(first: keyof typeof SCREENS) {
   const sent: string[] = [];
-  const press = (data: string) => typist.passes(data) && sent.push(data);
-  const xterm = { modes: { bracketedPasteMode: false }, buffer: { active: { type: '' } }, paste: press, input: press };
+  const listeners = new Set<(data: string) => void>();
+  const press = (data: string) => {
+    if (typist.passes(data)) sent.push(data);
+    for (const listener of listeners) listener(data);
+  };
+  const onData = (listener: (data: string) => void) => {
+    listeners.add(listener);
+    return { dispose: () => listeners.delete(listener) };
+  };
+  const screens = { modes: { bracketedPasteMode: false }, buffer: { active: { type: '' } } };
+  const xterm = { ...screens, paste: press, input: press, onData };
   const typist = new Typist(xterm as unknown as Terminal);
 
   const show = (screen: keyof typeof SCREENS) => {
@@ -132,4 +141,52 @@ test.each([
   typist.type(text);
 
   expect(typist.state.getState()).toMatchObject({ text, isOtherPrompt: isOffered });
+});
+
+function remoteAt(screen: keyof typeof SCREENS) {
+  const terminal = terminalShowing(screen);
+  const ends: string[] = [];
+  terminal.typist.type('pcs status');
+  terminal.typist.watch((end) => ends.push(end));
+  return { ...terminal, ends };
+}
+
+test('a remote’s command runs only once the running one has ended', () => {
+  const { typist, sent, show, ends } = remoteAt('command');
+
+  typist.enter();
+  expect([sent, ends]).toEqual([[], []]);
+
+  show('shell');
+  expect([sent, ends]).toEqual([['pcs status', '\r'], ['run']]);
+});
+
+test.each(['password', 'vi'] as const)('a remote sends nothing to %s, and an answer there runs nothing', (screen) => {
+  const { typist, sent, press, ends } = remoteAt(screen);
+
+  typist.enter();
+  expect(sent).toEqual([]);
+
+  press('\r');
+  expect(ends).toEqual([]);
+});
+
+test.each(['command', 'shell'] as const)('a remote hears that Ctrl+C during %s has dropped its command', (screen) => {
+  const { press, ends } = remoteAt(screen);
+
+  press('\x03');
+
+  expect(new Set(ends)).toEqual(new Set(['dropped']));
+});
+
+test.each([
+  ['command', []],
+  ['shell', ['pcs status', '\x05\x15']],
+] as const)('a command that is taken back during %s is gone', (screen, keys) => {
+  const { typist, sent, show } = remoteAt(screen);
+
+  typist.takeBack();
+  show('shell');
+
+  expect(sent).toEqual(keys);
 });

@@ -7,6 +7,9 @@ const CLEAR_LINE = '\x05\x15';
 const ENTER = '\r';
 const INTERRUPT = '\x03';
 
+/** `skipped`: the user has said that they don't want the lines. `dropped`: they went with what they waited behind. */
+type End = 'run' | 'skipped' | 'dropped';
+
 export interface TypistState {
   /** The lines that wait for the prompt. */
   readonly text: string | null;
@@ -24,6 +27,7 @@ export class Typist {
   readonly state = createStore<TypistState>()(() => ({ text: null, isEntered: false, isOtherPrompt: false }));
   readonly #xterm: Terminal;
   readonly #isReady: () => boolean;
+  readonly #onCancel = new Set<(end: End) => void>();
   #reader: TerminalReader = null;
   /** A line has been begun, which the next Enter ends. */
   #hasTypedAhead = false;
@@ -63,11 +67,37 @@ export class Typist {
     const { text } = this.state.getState();
     if (text === null) return;
 
-    this.cancel();
+    this.state.setState({ text: null, isEntered: false });
     this.eraseLine();
     this.isTyping = true;
     this.#xterm.paste(text);
     this.isTyping = false;
+  }
+
+  /** Runs the lines that it was given. Unlike the key, this never reaches a program that they are waiting behind. */
+  enter(): void {
+    if (!this.isWaiting) this.#xterm.input(ENTER);
+    else if (this.#reader === null) this.state.setState({ isEntered: true });
+  }
+
+  /** Tells when the lines that it was given are gone. Returns a function that stops that. */
+  watch(listener: (end: End) => void): () => void {
+    const input = this.#xterm.onData((data) => {
+      if (data === INTERRUPT) listener('dropped');
+      if (data === ENTER && !this.isWaiting) listener('run');
+    });
+    this.#onCancel.add(listener);
+
+    return () => {
+      input.dispose();
+      this.#onCancel.delete(listener);
+    };
+  }
+
+  /** Takes back the lines that it was given, whether they wait or are typed. */
+  takeBack(): void {
+    if (this.isWaiting) this.cancel();
+    else this.eraseLine();
   }
 
   /** Erases a line that was begun. */
@@ -80,8 +110,11 @@ export class Typist {
     this.isTyping = false;
   }
 
-  cancel(): void {
+  cancel(end: End = 'dropped'): void {
+    if (!this.isWaiting) return;
+
     this.state.setState({ text: null, isEntered: false });
+    for (const listener of this.#onCancel) listener(end);
   }
 
   /** Call after any output. */

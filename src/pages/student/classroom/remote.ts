@@ -35,16 +35,11 @@ function showInText({ step, text }: PlacedCommand): void {
   });
 }
 
-/** Keys that move to the end of the line and delete it. */
-export const CLEAR_LINE = '\x05\x15';
-
-/** Calls `onEnter` when a typed command is run on `machine`. The lecturer may press Enter on the keyboard instead of the remote. */
-export function useEnter(machine: string | undefined, onEnter: () => void): void {
-  const entered = useEffectEvent(onEnter);
+/** Calls `onEnd` when the command that is typed on `machine` is gone. One that Ctrl+C has dropped isn't over yet. */
+export function useTypedCommand(machine: string | undefined, onEnd: (isOver: boolean) => void): void {
+  const ended = useEffectEvent(onEnd);
   useEffect(() => {
-    if (machine === undefined) return;
-    const listener = terminalOf(machine).xterm.onData((data) => data === '\r' && entered());
-    return () => listener.dispose();
+    if (machine !== undefined) return terminalOf(machine).typist.watch((end) => ended(end !== 'dropped'));
   }, [machine]);
 }
 
@@ -64,17 +59,19 @@ export function useRemote() {
       .then((text) => setCommands(commandsIn(text)), showError);
   }, [lab]);
 
-  useEnter(typed ? command?.machine : undefined, () => setPlace({ at: at + 1, typed: false }));
+  useTypedCommand(typed ? command?.machine : undefined, (isOver) =>
+    setPlace({ at: isOver ? at + 1 : at, typed: false }),
+  );
 
   const next = () => {
     if (!command) return;
-    if (typed) return terminalOf(command.machine).xterm.input('\r');
+    if (typed) return terminalOf(command.machine).typist.enter();
     showInText(command);
-    act.type(command.machine, command.text, { mayRun: true });
+    act.type(command.machine, command.text);
     setPlace({ at, typed: true });
   };
   const back = () => {
-    if (typed && command) terminalOf(command.machine).press(CLEAR_LINE);
+    if (typed && command) terminalOf(command.machine).typist.takeBack();
     setPlace({ at: typed ? at : Math.max(0, at - 1), typed: false });
   };
   if (scenes) {

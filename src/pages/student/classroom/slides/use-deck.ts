@@ -10,7 +10,7 @@ import { terminalOf } from '../../../shared/terminals/pool';
 import { courseMessages } from '../../course/messages';
 import { useRoute } from '../../course/route';
 import { useIsOpen } from '../../dock/panels';
-import { CLEAR_LINE, useEnter } from '../remote';
+import { useTypedCommand } from '../remote';
 import { slidesOf } from './chapter-slides';
 
 /** The chapter in the course panel, once it has loaded. */
@@ -50,7 +50,7 @@ export function useDeck() {
   const go = (to: number, now: Progress) => setPlace({ id: entry?.id, at: to, progress: now });
   const slide = slides[at];
   const typedOn = slide?.kind === 'command' && progress === 'typed' ? slide.machine : undefined;
-  useEnter(typedOn, () => go(at, 'done'));
+  useTypedCommand(typedOn, (isOver) => go(at, isOver ? 'done' : 'shown'));
   if (!entry || !chapter || !slide) return null;
 
   const enter = async (to: number) => {
@@ -60,12 +60,12 @@ export function useDeck() {
     const { machine, text, isLiteral } = next;
     // The command works as it is written too, so a failed download needs no report.
     const command = isLiteral ? text : await respell(text, useSession.getState().view.tools).catch(() => text);
-    act.type(machine, command, { mayRun: true });
+    act.type(machine, command);
     go(to, 'typed');
   };
   const forward = () => {
     if (isPreparing) return;
-    if (typedOn) terminalOf(typedOn).xterm.input('\r');
+    if (typedOn) terminalOf(typedOn).typist.enter();
     else if (slide.kind === 'setup' && progress === 'shown') {
       void act.openChapter(chapter.after, entry.title);
       go(at, 'done');
@@ -73,7 +73,7 @@ export function useDeck() {
     else void enter(slide.kind === 'command' && progress === 'shown' ? at : at + 1);
   };
   const back = () => {
-    if (typedOn) terminalOf(typedOn).press(CLEAR_LINE);
+    if (typedOn) terminalOf(typedOn).typist.takeBack();
     // Going over the set-up again must not reset the machines.
     go(Math.max(0, at - 1), slides[at - 1]?.kind === 'setup' ? 'done' : 'shown');
   };
