@@ -30,6 +30,11 @@ const en = {
   finishedLate: 'The student’s finish arrived late, so the sitting can’t be reopened',
   forked: 'Different work from two pages',
   ungraded: 'Not graded yet',
+  savedWork: {
+    about:
+      'The class server lacks this work, so Quorate can’t grade it or vouch for this file. Below are the typed lines and the paper. If no backup has the sitting, change the grade by hand or allow another sitting.',
+    damaged: 'The typed lines can’t be read.',
+  },
   held: (count: number) => `Results without a sitting, not counted: ${count}`,
   begunEarlier: 'Began before the upgrade, timed by the browser',
   begunElsewhere: 'Began in another browser before the invitation was used',
@@ -91,6 +96,11 @@ const ko: typeof en = {
   finishedLate: '학생의 제출이 늦게 도착하여 다시 열 수 없음',
   forked: '두 페이지의 작업이 서로 다름',
   ungraded: '아직 채점되지 않음',
+  savedWork: {
+    about:
+      '수업 서버에 없는 작업이므로 Quorate는 채점하거나 이 파일의 내용을 보증할 수 없습니다. 아래는 입력한 줄과 문제지입니다. 백업에도 이 응시가 없으면 성적을 직접 고치거나 다시 응시하게 하십시오.',
+    damaged: '입력한 줄을 읽을 수 없습니다.',
+  },
   held: (count) => `응시 기록 없는 결과 ${count}개 미반영`,
   begunEarlier: '업그레이드 전에 시작하여 브라우저가 시간 측정',
   begunElsewhere: '초대장을 사용하기 전에 다른 브라우저에서 응시 시작',

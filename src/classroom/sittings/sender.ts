@@ -107,6 +107,11 @@ export class SittingSender {
     return this.#entries.length;
   }
 
+  /** With all the input so far, whether the server has it or not. */
+  get work(): SittingWork {
+    return { ...this.#opened, sitting: this.sitting, now: this.#clock.now, entries: [...this.#entries] };
+  }
+
   /** Whether the server has everything on its disk. */
   get isConfirmed(): boolean {
     const isFinishDue = this.#isFinal && !this.sitting.end && !this.isSuperseded;
@@ -201,8 +206,7 @@ export class SittingSender {
   /** Replaces the stored input that the server has. An ended sitting leaves no paper behind. */
   async #saveSnapshot(): Promise<void> {
     const { student, storage } = this.#options;
-    const { sitting, branch } = this;
-    const work = { ...this.#opened, sitting, now: this.#clock.now, entries: [...this.#entries] };
+    const { sitting, branch, work } = this;
     const confirmed = this.#confirmedItems;
 
     const [saving] = await Promise.allSettled([

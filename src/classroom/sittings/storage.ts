@@ -52,15 +52,18 @@ export async function storedWork(storage: SittingStorage, student: string, lab: 
   const [snapshot] = snapshots
     .filter(({ work }) => work.sitting.lab === lab)
     .sort((a, b) => b.work.sitting.number - a.work.sitting.number);
-  if (!snapshot) return undefined;
+  return snapshot && workAfter(snapshot, input);
+}
 
+/** A snapshot with the input that follows it. `origin` names the branch that has all of that. */
+export function workAfter(snapshot: Snapshot, input: readonly StoredInput[]) {
   const own = input.filter(({ branch }) => branch === snapshot.branch);
   const entries = [...snapshot.work.entries];
   for (const item of own) if (item.from === entries.length) entries.push(...item.entries);
 
   // The server never hears of a branch that was made offline and has no input.
   const isUnused = snapshot.origin?.inherited === entries.length;
-  const origin = isUnused ? snapshot.origin : { parent: snapshot.branch, inherited: entries.length };
+  const origin = (isUnused && snapshot.origin) || { parent: snapshot.branch, inherited: entries.length };
   // Only the date tells how long the page was closed. It affects the countdown until the server answers, and nothing else.
   const now = snapshot.work.now + Math.max(0, Date.now() - snapshot.date);
   return { origin, work: { ...snapshot.work, now, entries }, isFinal: own.some(({ isFinal }) => isFinal) };

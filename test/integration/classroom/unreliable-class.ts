@@ -29,6 +29,7 @@ export class UnreliableClass {
     checksum: new Checksum(this.#sqlite),
     close: () => this.#sqlite.close(),
   });
+  #copies = 0;
   readonly #delayed: Request[] = [];
   readonly #database: ClassDatabase = {
     all: (sql, values) => this.#file.all(sql, values),
@@ -83,6 +84,18 @@ export class UnreliableClass {
   restoreEarlyCopy(): void {
     this.#sqlite.exec('DELETE FROM results; DELETE FROM parts; DELETE FROM sqlite_sequence');
     this.restart();
+  }
+
+  /** Returns a function that restarts on a class file with the sittings as they are now. */
+  copySittings(): () => void {
+    const copy = `copy_${++this.#copies}`;
+    const run = (sql: (table: string) => string) => this.#sqlite.exec(['sittings', 'input'].map(sql).join(';'));
+    run((table) => `CREATE TEMP TABLE ${copy}_${table} AS SELECT * FROM ${table}`);
+
+    return () => {
+      run((table) => `DELETE FROM ${table}; INSERT INTO ${table} SELECT * FROM ${copy}_${table}`);
+      this.restart();
+    };
   }
 
   /** `meanwhile` runs while a response is on its way. */

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { problemMessages } from '../../../../classroom/live/messages';
 import { useMessages } from '../../../messages';
+import { MissingWorkNotice } from '../sittings/MissingWorkNotice';
 import { sittingMessages } from '../sittings/messages';
 import { SittingNotice } from '../sittings/SittingNotice';
 import { useSitting } from '../sittings/state';
@@ -26,7 +27,8 @@ export function ClassBar() {
   );
   const isSent = useLive(isLabWorkSent);
   const sittingWords = useMessages(sittingMessages);
-  const sittingProblem = useSitting(({ open }) => open?.problem);
+  // Missing work has a notice of its own.
+  const sittingProblem = useSitting(({ open }) => (open?.problem === 'missing' ? undefined : open?.problem));
   const phase = useSitting(({ open }) => open?.phase);
   const { code, worlds } = usePrefetch();
   const [isOpen, setOpen] = useState(false);
@@ -43,6 +45,7 @@ export function ClassBar() {
       <RegradeNotice member={member} />
       <ActivityOffer member={member} />
       <SittingNotice />
+      <MissingWorkNotice member={member} />
       <b>{member.name}</b>
       <span role="status">
         {problem ? `${problemTexts[problem]} ${problem === 'credential' ? words.rejoin : kept}` : words[state]}{' '}

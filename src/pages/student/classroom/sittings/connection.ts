@@ -1,4 +1,5 @@
 import { deepEqual } from 'fast-equals';
+import type { SittingWork } from '../../../../classroom/sittings/protocol';
 import type { SittingSender } from '../../../../classroom/sittings/sender';
 import { sittingKey } from '../../../../lab/format/sitting-key';
 import { showError } from '../../../shared/state/actions';
@@ -35,6 +36,10 @@ export class SittingConnection {
     if (isSuperseded) return 'superseded';
     if (this.#isFinished) return 'finished';
     return timeLeft > 0 ? 'running' : 'over';
+  }
+
+  get work(): SittingWork {
+    return this.#sender.work;
   }
 
   /** Call it every `SEND_MS`. It doesn't wait for the server, because the countdown must go on in an outage. */

@@ -47,6 +47,12 @@ const en = {
   prefetching: 'Downloading for offline work…',
   replaced:
     'Your machines now have the work that the server counts. Anything that this computer had not sent when you went on elsewhere is left out. Your instructor can see it.',
+  missing: {
+    lacks: (exam: string) => `The class server lacks your work in “${exam}”, so it can’t be graded.`,
+    sendAgain: 'Reload the page and continue the exam here, to send it again.',
+    handOver: 'Tell your instructor. When you stop working, save it and give them the file.',
+    save: 'Save the work',
+  },
   notStored: 'This browser can’t store your work. Don’t close or reload the page until it is sent.',
   changed: (minutes: number) =>
     minutes > 0 ? `Your instructor has added ${minutes} min.` : `Your instructor has taken off ${-minutes} min.`,
@@ -99,6 +105,12 @@ const ko: typeof en = {
   prefetching: '오프라인 작업에 필요한 파일을 내려받는 중…',
   replaced:
     '서버가 채점할 작업으로 머신을 바꾸었습니다. 다른 곳에서 이어서 할 때까지 이 컴퓨터가 전송하지 못한 작업은 빠져 있으며, 강사가 확인할 수 있습니다.',
+  missing: {
+    lacks: (exam) => `수업 서버에 “${exam}” 시험의 작업이 없어 채점할 수 없습니다.`,
+    sendAgain: '페이지를 새로 고치고 여기서 시험을 이어서 하면 다시 전송됩니다.',
+    handOver: '강사에게 알리십시오. 작업을 마치면 파일로 저장해 강사에게 전달하십시오.',
+    save: '작업 저장',
+  },
   notStored: '이 브라우저에 작업을 저장할 수 없습니다. 전송이 끝날 때까지 페이지를 닫거나 새로 고치지 마십시오.',
   changed: (minutes) =>
     minutes > 0 ? `강사가 시간을 ${minutes}분 늘렸습니다.` : `강사가 시간을 ${-minutes}분 줄였습니다.`,

@@ -1,6 +1,6 @@
 import { ClassError, type Member } from '../../../../classroom/live/protocol';
-import { sendStoredInput } from '../../../../classroom/sittings/outbox';
-import type { SittingState } from '../../../../classroom/sittings/protocol';
+import { sendAndFindMissing } from '../../../../classroom/sittings/missing-work';
+import type { SittingState, SittingWork } from '../../../../classroom/sittings/protocol';
 import { SittingSender } from '../../../../classroom/sittings/sender';
 import { storedItems } from '../../../../classroom/sittings/storage';
 import { activitiesOf } from '../../../../course/syllabus/model';
@@ -23,6 +23,9 @@ import { useSitting } from './state';
 import { sittingStorage } from './storage';
 
 /** Opens and leaves sittings. A page is in one at a time. */
+
+/** The instructor may restore a backup, after which the server takes the work that it lacked. */
+const MISSING_RETRY_MS = 30_000;
 
 /** `code` is the student's. A review has no connection. */
 let current: { readonly code: string; readonly exam: string; readonly connection?: SittingConnection } | undefined;
@@ -94,11 +97,17 @@ export async function sendBacklog(member: Member): Promise<void> {
 
   const { input } = await storedItems(sittingStorage, member.id);
   useSitting.setState({ hasBacklog: input.length > 0 });
-  await sendStoredInput(serverFor(member), member.id, sittingStorage);
+  const works = await sendAndFindMissing(serverFor(member), member.id, sittingStorage);
 
   backlogSentFor = member.id;
-  useSitting.setState({ hasBacklog: false });
+  useSitting.setState({ hasBacklog: false, missing: { student: member.id, works } });
+  if (works.length > 0)
+    setTimeout(() => {
+      backlogSentFor = undefined;
+    }, MISSING_RETRY_MS);
 }
+
+export const openWork = (): SittingWork | undefined => current?.connection?.work;
 
 async function leave(): Promise<void> {
   if (useSitting.getState().open?.isSent === false) backlogSentFor = undefined;

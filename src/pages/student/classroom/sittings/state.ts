@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { ClassProblem } from '../../../../classroom/live/protocol';
-import type { SittingState } from '../../../../classroom/sittings/protocol';
+import type { SittingState, SittingWork } from '../../../../classroom/sittings/protocol';
 
 /** The sitting that this page has opened. */
 export interface OpenSitting {
@@ -25,6 +25,8 @@ interface State {
   readonly refusal?: { readonly lab: string; readonly problem: ClassProblem };
   /** Input that an earlier page left in this browser may not have reached the server. */
   readonly hasBacklog: boolean;
+  /** What earlier pages left here for that student, and the server doesn't take. */
+  readonly missing?: { readonly student: string; readonly works: readonly SittingWork[] };
 }
 
 export const useSitting = create<State>()(() => ({ isOpening: false, hasBacklog: false }));
