@@ -1,5 +1,6 @@
 import { refusalText } from '../classroom/roster/refusal-messages';
 import { CODE_MARK } from '../engine/class/code-text';
+import type { PendingWork } from '../engine/exam/pending-work';
 import type { Work } from '../explain/work/line';
 import { workOfScript } from '../explain/work/script-work';
 import type { LabFiles } from '../lab/format/files';
@@ -26,13 +27,15 @@ interface Attempt {
   readonly work: Work;
   /** The world that a result ends in. */
   readonly present?: World;
+  /** What was still under way at a result's end. */
+  readonly pendingWork?: readonly PendingWork[];
 }
 
 type Reporter = (
   attempt: Attempt,
   language: Language,
   isJson: boolean,
-) => Promise<{ json: unknown; lines: readonly string[]; status: number }>;
+) => Promise<{ json: unknown; lines: readonly string[]; notes?: readonly string[]; status: number }>;
 
 /** Runs a verb of `quorate lab` that takes a lab, and a script or a student's result. */
 export async function reportOnAttempt(verb: string, args: readonly string[], report: Reporter): Promise<number> {
@@ -60,8 +63,10 @@ export async function reportOnAttempt(verb: string, args: readonly string[], rep
   try {
     const files = await read();
     const attempt = await (isResult(text) ? ofResult(files, text, language) : ofScript(files));
-    const { json, lines, status } = await report(attempt, language, values.json);
+    const { json, lines, notes = [], status } = await report(attempt, language, values.json);
     process.stdout.write(`${values.json ? JSON.stringify(json) : lines.map(printable).join('\n')}\n`);
+    // The JSON has no place for them, and programs read all of it.
+    for (const note of notes) (values.json ? process.stderr : process.stdout).write(`${printable(note)}\n`);
     return status;
   } catch (error) {
     if (error instanceof LabError)

@@ -35,6 +35,14 @@ export const MESSAGES = {
     ko: '선택 질문을 제외한 모든 목표를 달성했고 테스트도 통과합니다.',
     en: 'Every goal is met, optional questions aside, and every trial is passed.',
   },
+  unfinishedJob: (machine: string, command: string): Translated => ({
+    ko: `${machine}에서 백그라운드 작업이 아직 실행 중이며, 남은 부분은 채점에 포함되지 않았습니다: ${command}`,
+    en: `A background job on ${machine} was still running, and grading has left out the rest of it: ${command}`,
+  }),
+  uncommitted: (machine: string): Translated => ({
+    ko: `${machine}의 crm에서 commit하지 않은 변경 사항은 채점에 포함되지 않았습니다.`,
+    en: `Grading has left out the changes in crm on ${machine} that were not committed.`,
+  }),
   solved: {
     ko: '지금 상태에서는 이 검사가 실패하지 않습니다.',
     en: 'This check no longer fails.',

@@ -95,6 +95,15 @@ test('an optional question is no failure, and its answer is not given away eithe
   expect(stdout).not.toMatch(/lab answer|\bnone\b/);
 });
 
+test('names a background job that the script leaves running, but none that has ended', async () => {
+  const solution = readFileSync('labs/first-cluster/solution.sh', 'utf8');
+  const jobs = 'node1# sleep 1 &\nnode2# (sleep 3000; pcs cluster stop --all) &\nnode1# sleep 5\n';
+
+  const { rc, stdout } = await quorate('lab', 'explain', 'first-cluster', temporaryFile('attempt.sh', solution + jobs));
+  expect(rc).toBe(0);
+  expect(stdout.match(/A background job.*/g)).toEqual([expect.stringMatching(/on node2 .*sleep 3000/)]);
+});
+
 test.each([
   [['lvm'], 'lab explain takes a lab, and one script or result'],
   [['lvm', 'nowhere.sh'], 'nowhere.sh'],

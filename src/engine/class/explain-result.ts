@@ -9,6 +9,7 @@ import { readLab } from '../../lab/format/read-lab';
 import { offerStart } from '../../lab/worlds/starts';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
+import type { PendingWork } from '../exam/pending-work';
 import { gradedWork } from '../explain/graded-work';
 import { labIdOf, stageWithLab } from '../replay/lab-stage';
 import { WorkObserver } from '../replay/session-work';
@@ -25,7 +26,7 @@ export async function workOfResult(
   stage: Stage,
   files: LabFiles,
   text: string,
-): Promise<{ lab: Lab; work: Work; present: World }> {
+): Promise<{ lab: Lab; work: Work; present: World; pendingWork: PendingWork[] }> {
   const result = readAs(resultSchema, text);
   const { run } = result;
   const template = readLab(null, files);
@@ -42,7 +43,7 @@ export async function workOfResult(
   // In a set, each student has another drill or paper.
   const lab = readLab(null, current.files).variant(work.start.lab?.seed ?? 1);
   offerStart(lab, async () => work.start);
-  return { lab, work, present: gradedWork(closed) };
+  return { lab, work, present: gradedWork(closed), pendingWork: observer.pendingWork };
 }
 
 /** Results without a known cause are grouped by the first goal or trial that they fail. */

@@ -1,7 +1,6 @@
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import { type PendingWork, pendingWorkIn } from '../exam/pending-work';
-import type { SimulationPort } from '../ports';
+import { PendingWorkObserver } from '../exam/pending-work-observer';
 import type { InputAction } from '../replay/input-log';
 import type { ReplayObserver } from '../replay/player';
 import { faultLabel } from '../timeline/fault-label';
@@ -22,32 +21,22 @@ const STEPS_MAX = 2_000;
 const uploadText = ({ name }: { readonly name: string }) => `# upload ${name}`;
 
 /** Collects the command lines that shells run during a replay, after editing and completion. */
-export class Transcript implements ReplayObserver {
+export class Transcript extends PendingWorkObserver implements ReplayObserver {
   readonly steps: Step[] = [];
   readonly startedAt: Millis;
   readonly #onStep: (step: Step, world: World) => void;
   readonly #machines = new Map<number, string>();
   #lastSeen: number;
-  #simulation: SimulationPort | undefined;
-  #pendingAtFinish: PendingWork[] | undefined;
 
   constructor(start: World, onStep: (step: Step, world: World) => void = () => {}) {
+    super();
     this.startedAt = start.now;
     this.#lastSeen = start.history.at(-1)?.id ?? -1;
     this.#onStep = onStep;
   }
 
-  /** What was still under way when the work was finished, or else is now. */
-  get pendingWork(): PendingWork[] {
-    return this.#pendingAtFinish ?? pendingWorkIn(this.#simulation?.processes);
-  }
-
-  onSimulation(simulation: SimulationPort): void {
-    this.#simulation = simulation;
-  }
-
-  onWorld(world: World): void {
-    this.#pendingAtFinish = world.lab?.handedIn && this.pendingWork;
+  override onWorld(world: World): void {
+    super.onWorld(world);
 
     const { history } = world;
     const added = history.slice(history.findLastIndex(({ id }) => id <= this.#lastSeen) + 1);

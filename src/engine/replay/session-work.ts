@@ -3,6 +3,7 @@ import { WorkRecorder } from '../../explain/work/recorder';
 import type { Pause } from '../../kernel/runtime';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import type { World } from '../../world/world';
+import { PendingWorkObserver } from '../exam/pending-work-observer';
 import type { SimulationPort } from '../ports';
 import { stageWithOwnStart } from '../revisions/own-start';
 import type { InputAction, Moment } from './input-log';
@@ -11,7 +12,7 @@ import { replay } from './replay';
 import type { Stage } from './stage';
 
 /** Collects the student's lines during a replay. What was undone is not among them. */
-export class WorkObserver implements ReplayObserver {
+export class WorkObserver extends PendingWorkObserver implements ReplayObserver {
   readonly #recorder = new WorkRecorder();
 
   get work(): Work {
@@ -22,8 +23,9 @@ export class WorkObserver implements ReplayObserver {
     return this.#recorder.workWithChecks;
   }
 
-  onSimulation({ processes }: SimulationPort): void {
-    if (processes) this.#recorder.listen(processes);
+  override onSimulation(simulation: SimulationPort): void {
+    super.onSimulation(simulation);
+    if (simulation.processes) this.#recorder.listen(simulation.processes);
   }
 
   onAction(action: InputAction, world: World): void {

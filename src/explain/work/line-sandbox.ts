@@ -1,9 +1,11 @@
 import { entryOf } from '../../kernel/records';
 import { bash } from '../../shell/bash/main';
 import { quoteSingle } from '../../shell/bash/quote';
+import { boundProcess } from '../../shell/bound';
 import { type CommandResult, runProgram } from '../../shell/command';
 import { accountCredentials, findAccount, loginEnvironment } from '../../shell/login';
 import type { Program } from '../../shell/process';
+import type { RunningProcess } from '../../shell/running';
 import { DeviceTty, TerminalDevice } from '../../shell/tty';
 import { Sandbox, STEP_LIMIT_MS } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
@@ -15,6 +17,11 @@ const TURNS = 300_000;
 const UNREACHABLE = 255;
 const KILLED = 137;
 
+export interface Job {
+  readonly machine: string;
+  readonly command: string;
+}
+
 export interface LineResult extends CommandResult {
   /** The line's own processes changed something that lasts. */
   readonly hasEffect: boolean;
@@ -25,10 +32,22 @@ type Typed = Pick<Line, 'machine' | 'command' | 'keys'> & { readonly user?: stri
 /** Runs lines on a copy of a world. Throws MistakeError if they do too much work, or a fault is impossible. */
 export class LineSandbox extends Sandbox {
   #hasEffect = false;
+  readonly #shells = new WeakSet<RunningProcess>();
 
   constructor(world: World) {
     super(world, { turns: TURNS });
     this.headless();
+  }
+
+  /** The lines' background jobs that are still running. Those of services and agents are left out. */
+  get jobs(): Job[] {
+    const isOfLine = (process: RunningProcess | null): boolean =>
+      process !== null && (this.#shells.has(process) || isOfLine(process.parent));
+    const running = [...this.processes.processes].filter(isOfLine);
+
+    return [...Map.groupBy(running, ({ job }) => job)].flatMap(([job, [{ machineName }]]) =>
+      job ? { machine: machineName, command: job.command } : [],
+    );
   }
 
   async run(line: Line): Promise<LineResult> {
@@ -58,6 +77,7 @@ export class LineSandbox extends Sandbox {
   #watchedShell(line: string): Program {
     const { runtime } = this;
     return (process) => {
+      this.#shells.add(boundProcess(process).running);
       runtime.begin('command.typed', process.machineName, { line });
       const id = runtime.world.history.at(-1)?.id;
       runtime.onTransaction = (before, cause) => {

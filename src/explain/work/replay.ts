@@ -7,7 +7,7 @@ import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Line, Work } from './line';
-import { type LineResult, LineSandbox } from './line-sandbox';
+import { type Job, type LineResult, LineSandbox } from './line-sandbox';
 
 /** The cluster gets at least this long to act on the last line. */
 const AFTERMATH_MS = 20_000;
@@ -19,6 +19,8 @@ export interface PlayedLine extends LineResult {
   /** The world in which it was entered, after its pause. */
   readonly started: World;
   readonly after: World;
+  /** The background jobs that still ran then. `after` lacks the rest of their work. */
+  readonly jobs: readonly Job[];
 }
 
 /** Work that has been played, with the world after each line. */
@@ -87,7 +89,7 @@ export class Replay {
     const started = sandbox.world;
     const result = await sandbox.run(line);
     await latchGoals(this.lab, sandbox);
-    return { ...result, line, started, after: sandbox.world };
+    return { ...result, line, started, after: sandbox.world, jobs: sandbox.jobs };
   }
 }
 
