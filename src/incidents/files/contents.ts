@@ -10,7 +10,7 @@ import type { DrbdState } from '../pasted/drbd';
 import { type Line, linesOf, placesOf } from '../pasted/lines';
 import { promptIn } from '../pasted/prompts';
 import { type Output, splitOutputs } from '../pasted/split';
-import { drbdStatesIn, programsIn, unrelatedOutput } from '../pasted/terminal';
+import { drbdStatesIn, programsIn, quorumLinesIn, unrelatedOutput } from '../pasted/terminal';
 import { IncidentError } from '../problems';
 import type { GivenFile, TextFile } from './unpack';
 
@@ -66,6 +66,7 @@ export function contentsOf(given: readonly GivenFile[]): Contents {
     outputs,
     parts.flatMap(({ prose }) => prose),
     contents.cibs.length > 0,
+    parts.flatMap(({ quorumLines = [] }) => quorumLines),
   );
   if (pasted.cib) contents.cibs.push({ ...pasted.cib, isFromArchive: false });
   else if (contents.cibs.length + pasted.statuses.length === 0 && outputs.length > 0 && pasted.unread[0])
@@ -82,12 +83,12 @@ interface Parts {
 }
 
 /** A file that somebody chose may be a copy of a terminal, with the output of any command. */
-function terminalPartsOf(file: GivenFile): Parts & { programs: string[]; drbd: DrbdState[] } {
+function terminalPartsOf(file: GivenFile): Parts & { programs: string[]; drbd: DrbdState[]; quorumLines?: Line[] } {
   if (file.isFromArchive || file.bytes.length > PASTED_BYTES_MAX) return { ...partsOf(file), programs: [], drbd: [] };
 
   const lines = linesOf(file.path, textIn(file.bytes));
   const { states, used } = drbdStatesIn(lines);
-  const found = { programs: programsIn(lines), drbd: states };
+  const found = { programs: programsIn(lines), drbd: states, quorumLines: quorumLinesIn(lines) };
   const isOnlyDrbd = used.length > 0 && used.length === lines.filter(({ text }) => text && !promptIn(text)).length;
   if (isOnlyDrbd) return { ...found, files: [], outputs: [], prose: [] };
 

@@ -25,13 +25,20 @@ export interface Pasted {
   /** What it may lack. */
   readonly caveats: readonly Translated[];
   readonly unread: readonly Line[];
+  /** Where the output of corosync-quorumtool says whether there is quorum. */
+  readonly quorumLines: readonly Line[];
 }
 
 const isEmpty = ({ dc, nodes, instances, failures, fencing }: StatusText) =>
   dc === undefined && nodes.length + instances.length + failures.length + fencing.length === 0;
 
 /** A real CIB says more than any text of it, which is then left unread. */
-export function readPasted(outputs: readonly Output[], others: readonly Line[], hasCib: boolean): Pasted {
+export function readPasted(
+  outputs: readonly Output[],
+  others: readonly Line[],
+  hasCib: boolean,
+  quorumLines: readonly Line[] = [],
+): Pasted {
   const read = outputs
     .filter(({ kind }) => kind === 'status')
     .map(({ lines, host }) => ({ lines, status: readStatusText(lines, host) }));
@@ -63,6 +70,7 @@ export function readPasted(outputs: readonly Output[], others: readonly Line[], 
     gaps,
     inventory: configuration.cib && gaps.length > 0 ? inventoryOf(configuration.cib) : [],
     unread: unread.filter(({ text }) => /[^=-]/.test(text)),
+    quorumLines,
   };
 }
 
@@ -95,7 +103,7 @@ export const unreadNotes = ({ unread }: Pasted): Translated[] =>
 
 /** `areViews`: the last statuses disagree, so none of them is the state at the end. */
 export function pastedNotices(pasted: Pasted, areViews: boolean): Notice[] {
-  const { statuses, otherClusters, caveats, gaps } = pasted;
+  const { statuses, otherClusters, caveats, gaps, quorumLines } = pasted;
   const newest = newestStatus(statuses);
   const undated = [
     // A list of failures alone has no state to date.
@@ -114,6 +122,7 @@ export function pastedNotices(pasted: Pasted, areViews: boolean): Notice[] {
     ...caveats,
     ...gaps,
     gaps.length > 0 && say((t) => t.partlyReviewed),
+    quorumLines.length > 0 && say((t) => t.quorumtool(placesOf(quorumLines))),
     ...unreadNotes(pasted),
   ];
   return texts.flatMap((text) => (text ? { kind: 'pasted', text } : []));

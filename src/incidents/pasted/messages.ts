@@ -12,6 +12,8 @@ const en = {
   otherClusters: (names: string) =>
     `The statuses of other clusters were not used: ${names}. Open each cluster’s text separately.`,
   unread: (places: string) => `These lines were not used: ${places}.`,
+  quorumtool: (places: string) =>
+    `The output of corosync-quorumtool (${places}) was not read, so nothing here rests on its votes or members. Paste "pcs status" or "crm_mon -1rf" from the same nodes.`,
   configuration:
     'The configuration was read from text, which lacks the operation history and the order of the resources. Where nodes tie, the placement may differ. "cibadmin --query" prints all of it.',
   lost: (places: string) =>
@@ -95,6 +97,8 @@ const ko: typeof en = {
   otherClusters: (names) =>
     `다른 클러스터(${names})의 상태 출력은 사용하지 않았습니다. 각 클러스터의 출력을 따로 여십시오.`,
   unread: (places) => `사용하지 않은 줄: ${places}.`,
+  quorumtool: (places) =>
+    `corosync-quorumtool의 출력(${places})은 읽지 않았으므로 그 투표 수와 멤버는 반영되지 않았습니다. 같은 노드의 "pcs status"나 "crm_mon -1rf" 출력을 붙여 넣으십시오.`,
   configuration:
     '구성을 텍스트에서 읽었습니다. 텍스트에는 작업 이력과 리소스 순서가 없어, 노드의 점수가 같으면 배치가 다를 수 있습니다. 전체 구성은 "cibadmin --query"로 얻을 수 있습니다.',
   lost: (places) => `읽을 수 없거나 텍스트에 없는 대상을 가리켜서 구성에서 제외한 줄: ${places}.`,

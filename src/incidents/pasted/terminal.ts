@@ -33,6 +33,10 @@ function blocksOf(lines: readonly Line[]): Block[] {
 export const programsIn = (lines: readonly Line[]): string[] =>
   lines.flatMap(({ text }) => promptIn(text)?.command.split(' ')[0] ?? []);
 
+/** One line of each output of corosync-quorumtool. */
+export const quorumLinesIn = (lines: readonly Line[]): Line[] =>
+  lines.filter(({ text }) => /^Quorate:\s+(?:Yes|No)$/.test(text));
+
 export function drbdStatesIn(lines: readonly Line[]): { states: DrbdState[]; used: Line[] } {
   const read = blocksOf(lines).map(({ prompt, lines: output }) =>
     readDrbd(output, SHOWS_OWN_DRBD.test(prompt?.command ?? '') ? prompt?.host : undefined),
