@@ -13,7 +13,7 @@ import { Glyph } from '../topology/Glyph';
 import { fencingGlyphOf } from '../topology/sbd/fencing';
 import styles from './retry.module.css';
 import { retryMessages } from './retry-messages';
-import { costsText, factsText, runHeadline, runTone } from './run-text';
+import { costsText, countsUnequally, factsText, runHeadline, runTone } from './run-text';
 
 const CHANGES_MAX = 4;
 const SPAN_MIN_MS = 10_000;
@@ -98,6 +98,7 @@ function Comparison({ changes, ...runs }: Extract<RetryView, { kind: 'compared' 
           <Facts run={runs[name]} />
         </div>
       ))}
+      {countsUnequally(runs.before, runs.after) && <p className="soft">{t.unequalRuns}</p>}
     </>
   );
 }

@@ -21,6 +21,7 @@ const en = {
   noWriteLost: 'no write lost',
   noLossSeen: 'No loss seen',
   copyBehind: 'a copy is behind',
+  unequalRuns: 'The two runs differ in length, so their numbers of confirmed orders can’t be compared.',
   costs: {
     waited: (time: string) => `Waited ${time}`,
     waiting: 'Still waiting',
@@ -53,6 +54,7 @@ const ko: typeof en = {
   noWriteLost: '쓰기 손실 없음',
   noLossSeen: '확인된 유실 없음',
   copyBehind: '사본이 뒤처져 있음',
+  unequalRuns: '두 실행은 길이가 다르므로 확정된 주문 수를 서로 비교할 수 없습니다.',
   costs: {
     waited: (time) => `${time} 대기`,
     waiting: '계속 대기 중',

@@ -15,6 +15,12 @@ const hasExposedOrders = ({ account, costs }: RunView): boolean =>
 /** A copy that is only behind can catch up. Copies that have diverged can't, without losing one side's orders. */
 const isCopyBehind = ({ atRisk }: CostsView, { harms }: Account): boolean => atRisk > 0 && harms.length === 0;
 
+/** Whether the runs count their orders over different times, to the second that is shown. */
+export function countsUnequally(one: RunView, other: RunView): boolean {
+  const secondsOf = ({ account, end }: RunView) => Math.round((end - account.from) / 1000);
+  return Boolean(one.costs && other.costs) && secondsOf(one) !== secondsOf(other);
+}
+
 export const runTone = (run: RunView) => (hasExposedOrders(run) ? 'warn' : OUTCOME_TONES[run.account.outcome]);
 
 export function runHeadline(run: RunView, language: Language): string {
