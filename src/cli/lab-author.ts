@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { exerciseWarnings } from '../authoring/explicit/open-questions';
+import { bringsItsAnswers } from '../drills/lab-files';
 import { recover } from '../kernel/expected-errors';
 import { toolsParameter } from '../kernel/tool-set';
 import { bytesOf, type LabFiles } from '../lab/format/files';
@@ -149,10 +150,13 @@ export function serveLab(args: readonly string[]): Promise<number> {
   });
 }
 
-const editionNote = ({ isStudentEdition }: Lab): string =>
-  isStudentEdition
-    ? 'It has no solutions. For a copy of your own, add --no-student-edition.\n'
-    : "It contains the solutions. Don't give it to students.\n";
+function editionNote({ isStudentEdition, files }: Lab): string {
+  if (!isStudentEdition) return "It contains the solutions. Don't give it to students.\n";
+
+  return bringsItsAnswers(files)
+    ? "A drill's cure or a task's solution can be found in it. For a grade, give an exam on a class server.\n"
+    : 'It has no solutions. For a copy of your own, add --no-student-edition.\n';
+}
 
 export function warnOfQuestions(files: LabFiles, language: Language): void {
   for (const problem of exerciseWarnings(files)) process.stderr.write(`  warn ${problemText(problem, language)}\n`);

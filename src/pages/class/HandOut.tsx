@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { lmsPackage, STANDARDS, type Standard } from '../../classroom/lms-package';
+import { bringsItsAnswers } from '../../drills/lab-files';
 import { fetchFile } from '../../engine/downloads/download';
 import { toolSetNamed, toolSetOf } from '../../kernel/tool-set';
 import { useMessages } from '../messages';
@@ -55,6 +56,7 @@ export function HandOut({ lab }: { lab: ClassLab }) {
         <input type="checkbox" checked={isStudentEdition} onChange={() => setStudentEdition(!isStudentEdition)} />{' '}
         {words.studentEdition}
       </label>
+      {bringsItsAnswers(lab.files) && <p className="is-warn">{words.bringsAnswers}</p>}
       <div className="class-buttons">
         {STANDARDS.map((standard) => (
           <button key={standard} type="button" className="button" onClick={() => void pack(standard)}>

@@ -69,6 +69,8 @@ const en = {
   handOut: 'Distribute',
   packages: { scorm: 'SCORM 1.2 package', cmi5: 'cmi5 package' },
   studentEdition: 'Leave the solutions out of packages',
+  bringsAnswers:
+    'A drill’s cure or a task’s solution can be found in its package even so. For a grade, give an exam on a class server.',
   packing: 'Packing',
   notPacked: (why: string) => `The package could not be created: ${why}`,
   names: 'Student names for worksheets, one per line (optional)',
@@ -165,6 +167,8 @@ const ko: typeof en = {
   handOut: '배포',
   packages: { scorm: 'SCORM 1.2 패키지', cmi5: 'cmi5 패키지' },
   studentEdition: '패키지에서 풀이 제외',
+  bringsAnswers:
+    '드릴의 복구 방법과 과제의 풀이는 풀이를 제외해도 패키지에서 알아낼 수 있습니다. 성적에 반영하려면 수업 서버에서 시험으로 치르십시오.',
   packing: '패키지 생성 중',
   notPacked: (why) => `패키지를 만들지 못했습니다: ${why}`,
   names: '실습지에 넣을 이름(한 줄에 한 명, 생략 가능)',

@@ -58,7 +58,7 @@ const en = {
   studentZip: 'Zip for students',
   fullZip: 'Zip with solutions',
   handOut:
-    'The link and the students’ zip leave out your solutions. Without a live class, hand them out again after a change.',
+    'The link and the students’ zip leave out your solutions, but a practice drill’s cure can be found in them. Without a live class, hand them out again after a change.',
   tooLong: (most: number) =>
     `The course doesn’t fit into a link, which has at most ${most} characters. Hand out the zip.`,
   long: (length: number) => `The link has ${length} characters, and a messenger may cut it. Send the zip instead.`,
@@ -120,7 +120,8 @@ const ko: typeof en = {
   preview: '학생 화면으로 열기',
   studentZip: '학생용 zip',
   fullZip: '풀이 포함 zip',
-  handOut: '링크와 학생용 zip에는 풀이가 들어가지 않습니다. 실시간 수업이 아니라면 과정을 고친 뒤에 다시 배포하십시오.',
+  handOut:
+    '링크와 학생용 zip에는 풀이가 들어가지 않지만, 연습용 드릴의 복구 방법은 알아낼 수 있습니다. 실시간 수업이 아니라면 과정을 고친 뒤에 다시 배포하십시오.',
   tooLong: (most) => `과정이 링크의 한도인 ${most}자에 들어가지 않습니다. zip을 나누어 주십시오.`,
   long: (length) => `링크가 ${length}자여서 메신저에서 잘릴 수 있습니다. 대신 zip을 보내십시오.`,
 };
