@@ -13,7 +13,7 @@ import { lastRelease } from './last-release';
 
 /** These take many minutes each, and run in full only when they are named. */
 const WAITS = ['verdict', 'prompts', 'start', 'shop', 'scenario'];
-/** `start`, `shop`, `scenario`, `grading`, `hangs`, `steps`, and `stacks`, which has no limit, have no short form. */
+/** `start`, `shop`, `scenario`, `grading`, `commands`, `hangs`, `steps`, and `stacks`, which has no limit, have no short form. */
 const DEFAULTS = [
   'page',
   'course',
@@ -71,6 +71,7 @@ async function compare(name: string): Promise<boolean> {
   if (name === 'library') return measureLibrary();
   if (name === 'correction') return run('tools/run.mjs', 'bench/correction.ts');
   if (name === 'grading') return run('tools/run.mjs', 'bench/grading.ts', '--baseline', baseline, ...only);
+  if (name === 'commands') return run('tools/run.mjs', 'bench/commands.ts', '--baseline', baseline, ...only);
   if (name === 'steps') return build() && run('tools/run.mjs', 'bench/steps.ts', ...only);
   if (name === 'hangs') return run('tools/run.mjs', 'bench/hangs.ts', '--baseline', baseline, ...only);
   if (name === 'scrub') return printFigures(medians(Array.from({ length: SCRUB_RUNS }, () => engineFigures(name))));

@@ -40,7 +40,7 @@ export function shallowCopy<T extends object>(value: T): T {
   return Object.setPrototypeOf(copy, Object.prototype);
 }
 
-/** A deletion turns an object into a hash table, and so would every later copy be. A spread gives it a hidden class again. */
+/** A key more or less can turn an object into a hash table, and so would every later copy be. A spread gives it a hidden class again. */
 function reshaped(value: Fields): Fields {
   if (Array.isArray(value) || isTableView(value)) return value;
   const keys = Object.keys(value);
@@ -72,7 +72,7 @@ class DraftState implements ProxyHandler<object> {
   fields: Fields;
   /** Whether it or anything below it was written to. */
   isChanged = false;
-  hasLostKey = false;
+  hasOtherKeys = false;
   /** Whether it is some object's `entries`, which may be a large table. */
   readonly isEntries: boolean;
   /** Only the root's is set. */
@@ -115,6 +115,7 @@ class DraftState implements ProxyHandler<object> {
     if (child && child.proxy === value) return true;
     if (child) this.detach(child);
     if (Object.is(present, value) && (value !== undefined || Object.hasOwn(this.fields, key))) return true;
+    if (present === undefined) this.hasOtherKeys = true;
     define(this.writable(), key, value);
     if (isObject(value)) {
       if (!this.assigned) this.assigned = [key];
@@ -131,7 +132,7 @@ class DraftState implements ProxyHandler<object> {
     if (!Object.hasOwn(this.fields, key)) return true;
     const child = this.child(key);
     if (child) this.detach(child);
-    this.hasLostKey = true;
+    this.hasOtherKeys = true;
     return delete this.writable()[key];
   }
 
@@ -205,7 +206,7 @@ class DraftState implements ProxyHandler<object> {
     if (this.result) return this.result;
     const end = ending === this.root ? ending : null;
     const own = end && this.fields !== this.base ? this.fields : this.copy();
-    const value = end && this.hasLostKey ? reshaped(own) : own;
+    const value = end && this.hasOtherKeys ? reshaped(own) : own;
     for (let child = this.firstChild; child; child = child.sibling) {
       // An array loses elements without notice when its length is set.
       if (child.isChanged && child.key !== null && value[child.key] === child.base) value[child.key] = child.value(end);

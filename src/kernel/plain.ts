@@ -35,6 +35,7 @@ export function assignPlain<T extends object, K extends keyof T>(target: T, key:
   const state = stateOf(target);
   const child = state?.child(key);
   if (child) state?.detach(child);
+  if (state && !Object.hasOwn(state.fields, key)) state.hasOtherKeys = true;
   define(state ? state.writable() : (target as Fields), key, value);
 }
 

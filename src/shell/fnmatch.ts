@@ -8,9 +8,13 @@ export interface FnmatchOptions {
   readonly plainBrackets?: boolean;
 }
 
+const SPECIAL = /[*?[\\]/;
+
 /** Whether a wildcard pattern matches a whole text, as the C library's function of this name has it. */
 export function fnmatch(pattern: string, text: string, options: FnmatchOptions = {}): boolean {
   const { ignoreCase, plainBrackets } = options;
+  if (!ignoreCase && !SPECIAL.test(pattern)) return pattern === text;
+
   const source = plainBrackets ? pattern.replace(/[[\]\\]/g, escapePattern) : pattern;
   return patternRegExp(source, { extended: false, ignoreCase: ignoreCase ?? false }).test(text);
 }

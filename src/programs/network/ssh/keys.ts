@@ -1,3 +1,4 @@
+import { memoize } from '../../../kernel/memoize';
 import { randomWord } from '../../../kernel/random';
 import { sha256Bytes } from '../../../machine/digests';
 import type { World } from '../../../world/world';
@@ -74,13 +75,13 @@ export function formatPublic(key: PublicKey): string {
 }
 
 /** Reads a line `algorithm base64 comment`. Null when it isn't a key. */
-export function parsePublic(line: string): PublicKey | null {
+export const parsePublic = memoize((line: string): PublicKey | null => {
   const [algorithm = '', blob = '', ...rest] = line.trim().split(/\s+/);
   const type = typeOfAlgorithm(algorithm);
   const bytes = decodeBase64(blob);
   if (!type || !bytes || bytesText(new WireReader(bytes).string()) !== algorithm) return null;
   return { type, algorithm, blob, comment: rest.join(' ') };
-}
+});
 
 /** Size of a key in bits, from its wire form. */
 export function bitsOf(key: PublicKey): number {
