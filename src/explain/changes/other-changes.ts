@@ -1,5 +1,5 @@
 /** The lasting changes that neither a lab's text nor its solutions make. That doesn't show that they are needless. */
-import { weakMemoize } from '../../kernel/memoize';
+import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import type { Pause } from '../../kernel/runtime';
 import { lastingChanges } from '../../lab/effects/lasting';
 import { type Change, isStored } from '../../lab/effects/lasting/change';
@@ -25,9 +25,14 @@ const rested = weakMemoize(aftermath);
 /** Not the replay's own end, before which an exam restarts every machine. */
 export const restedEnd = (replay: Replay): Promise<World> => rested(replay.before(replay.played.length));
 
-/** A solution, played with the names that the student has chosen. */
-export const inOwnNames = (work: Replay, start: World, solution: readonly Line[], pause?: Pause): Promise<Replay> =>
-  Replay.of(work.lab, { start, lines: align(work.played, solution).steps }, pause);
+/** The lab's solution with this index, played with the names that the student has chosen. `start` is the lab's. */
+export const inOwnNames = weakMemoizeBy(
+  (work: Replay, index: number, start: World, pause?: Pause): Promise<Replay> => {
+    const { lines } = workOfScript(start, work.lab.solutions[index].steps);
+    return Replay.of(work.lab, { start, lines: align(work.played, lines).steps }, pause);
+  },
+  (index) => String(index),
+);
 
 const masked = (value: unknown) => String(value).replace(RANDOM, '*');
 
@@ -83,9 +88,9 @@ export async function compareWithLab(work: Replay, start: World, end: World, pau
   const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
 
   let others = notTaught(lab, start, solutions.flat(), tracedChanges(work, start, end));
-  for (const solution of solutions) {
+  for (const index of solutions.keys()) {
     if (others.length === 0) break;
-    others = await notMadeBy(await inOwnNames(work, start, solution, pause), others);
+    others = await notMadeBy(await inOwnNames(work, index, start, pause), others);
   }
 
   const byLine = Map.groupBy(others, ({ played }) => played);

@@ -9,7 +9,6 @@ import type { World } from '../../world/world';
 import { asTyped, type Line, promptOf, type Work } from '../work/line';
 import { Replay } from '../work/replay';
 import { saveOf } from '../work/saves';
-import { workOfScript } from '../work/script-work';
 import { cautionsByLine } from './cautions';
 import { compareWithLab, inOwnNames, restedEnd } from './other-changes';
 import type { CautionRemark, CautionReport, ChangeReport, Remark } from './report';
@@ -68,8 +67,7 @@ function cautionRemarks(
 /** `start` is the lab's. Throws MistakeError if its solution does too much work. */
 export async function reportCautions(work: Replay, start: World, options: CautionOptions = {}): Promise<CautionReport> {
   const { isRepair, pause } = options;
-  const [solution] = work.lab.solutions;
-  const model = solution && (await inOwnNames(work, start, workOfScript(start, solution.steps).lines, pause));
+  const model = work.lab.solutions.length > 0 ? await inOwnNames(work, 0, start, pause) : undefined;
 
   const needed = model && isRepair ? await cautionsIn(model, 'repair') : [];
   const own = cautionRemarks(await cautionsIn(work, isRepair ? 'repair' : 'result'), byCommand, needed);

@@ -1,5 +1,5 @@
 /** The catalogue of cautions. Each follows from what a step did, whichever command, lab or task it belongs to. */
-import { weakMemoize } from '../../../kernel/memoize';
+import { weakMemoize, weakMemoizeBy } from '../../../kernel/memoize';
 import { inBoth, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { unneededRanges } from '../../grading/weaknesses/open-firewalls';
@@ -49,13 +49,13 @@ const CATALOGUE: Readonly<Record<CautionId, Entry>> = {
   worldWritable: condition(conditions.worldWritable),
   writableLun: condition(conditions.writableLuns),
   exposedKey: condition(conditions.exposedKeys),
-  unjudgedPrivilege: { causedBy: acts.privilegedEdits, standsIn: weakMemoize(conditions.privileged) },
+  unjudgedPrivilege: { causedBy: acts.privilegedEdits, standsIn: conditions.privileged },
   addressTwice: condition(conditions.awaitedTwice),
   firewallOff: { causedBy: acts.stoppedFirewalls, standsIn: conditions.withoutFirewall },
   fenceNetwork: { causedBy: acts.movedFencingToClusterNetwork, standsIn: fencedOverClusterNetwork },
   unprotectedMirror: { causedBy: acts.connectedUnprotected, standsIn: conditions.unprotectedMirrors },
   // A port is usually opened before its server runs.
-  sparePort: { causedBy: acts.openedPorts, standsIn: weakMemoize(unneededRanges), needsEnd: true },
+  sparePort: { causedBy: acts.openedPorts, standsIn: unneededRanges, needsEnd: true },
   lastFenceDevice: { causedBy: acts.leftUnfenced },
   oldPassword: { causedBy: acts.removedPasswords },
   discardedData: { causedBy: acts.discardedCopies },
@@ -87,20 +87,28 @@ export interface Occasion {
   readonly end: World;
 }
 
+const standingIn = weakMemoizeBy(
+  (world: World, id: CautionId) => CATALOGUE[id].standsIn?.(world) ?? [],
+  (id) => id,
+);
+
 export function cautionsOf(step: Step, { kind, end }: Occasion): Caution[] {
   return (Object.keys(CATALOGUE) as CautionId[]).flatMap((id) => {
     const { causedBy, standsIn, needsEnd, onlyIn = kind } = CATALOGUE[id];
     if (onlyIn !== kind) return [];
 
     const mustStand = standsIn && (needsEnd || kind === 'result');
-    const names = causedBy(step).filter((name) => !mustStand || standsIn(end).includes(name));
+    // Most cautions apply to nothing at the end, and then no step has to be examined.
+    if (mustStand && standingIn(end, id).length === 0) return [];
+
+    const names = causedBy(step).filter((name) => !mustStand || standingIn(end, id).includes(name));
     return names.length > 0 ? { id, names } : [];
   });
 }
 
 /** Those that are true of a world, whichever step has caused them. */
 export const weakeningCautions = (world: World): Caution[] =>
-  WEAKENING.map((id) => ({ id, names: CATALOGUE[id].standsIn?.(world) ?? [] })).filter(({ names }) => names.length > 0);
+  WEAKENING.map((id) => ({ id, names: standingIn(world, id) })).filter(({ names }) => names.length > 0);
 
 export const cautionText = ({ id, names }: Caution): Translated =>
   inBoth((language) => messages[language][id]([...new Set(names)].join(', ')));
