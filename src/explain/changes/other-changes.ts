@@ -3,7 +3,7 @@ import { weakMemoize, weakMemoizeBy } from '../../kernel/memoize';
 import type { Pause } from '../../kernel/runtime';
 import { lastingChanges } from '../../lab/effects/lasting';
 import { type Change, isStored } from '../../lab/effects/lasting/change';
-import type { Lab } from '../../lab/format/model';
+import type { Lab, Script } from '../../lab/format/model';
 import { aftermath } from '../../lab/prover/play';
 import type { World } from '../../world/world';
 import { isSamePlace, Likeness } from '../words/likeness';
@@ -25,13 +25,11 @@ const rested = weakMemoize(aftermath);
 /** Not the replay's own end, before which an exam restarts every machine. */
 export const restedEnd = (replay: Replay): Promise<World> => rested(replay.before(replay.played.length));
 
-/** The lab's solution with this index, played with the names that the student has chosen. `start` is the lab's. */
+/** One of the lab's solutions, played with the names that the student has chosen. `start` is the lab's. */
 export const inOwnNames = weakMemoizeBy(
-  (work: Replay, index: number, start: World, pause?: Pause): Promise<Replay> => {
-    const { lines } = workOfScript(start, work.lab.solutions[index].steps);
-    return Replay.of(work.lab, { start, lines: align(work.played, lines).steps }, pause);
-  },
-  (index) => String(index),
+  (work: Replay, { steps }: Script, start: World, pause?: Pause): Promise<Replay> =>
+    Replay.of(work.lab, { start, lines: align(work.played, workOfScript(start, steps).lines).steps }, pause),
+  (...[{ file }]) => file,
 );
 
 const masked = (value: unknown) => String(value).replace(RANDOM, '*');
@@ -85,12 +83,12 @@ function notTaught(lab: Lab, start: World, solutions: readonly Line[], changes: 
 /** `start` is the lab's, which the work may not reach back to. Throws MistakeError if a solution does too much work. */
 export async function compareWithLab(work: Replay, start: World, end: World, pause?: Pause): Promise<Comparison> {
   const { lab } = work;
-  const solutions = lab.solutions.map(({ steps }) => workOfScript(start, steps).lines);
+  const solutions = lab.solutions.flatMap(({ steps }) => workOfScript(start, steps).lines);
 
-  let others = notTaught(lab, start, solutions.flat(), tracedChanges(work, start, end));
-  for (const index of solutions.keys()) {
+  let others = notTaught(lab, start, solutions, tracedChanges(work, start, end));
+  for (const solution of lab.solutions) {
     if (others.length === 0) break;
-    others = await notMadeBy(await inOwnNames(work, index, start, pause), others);
+    others = await notMadeBy(await inOwnNames(work, solution, start, pause), others);
   }
 
   const byLine = Map.groupBy(others, ({ played }) => played);

@@ -67,7 +67,8 @@ function cautionRemarks(
 /** `start` is the lab's. Throws MistakeError if its solution does too much work. */
 export async function reportCautions(work: Replay, start: World, options: CautionOptions = {}): Promise<CautionReport> {
   const { isRepair, pause } = options;
-  const model = work.lab.solutions.length > 0 ? await inOwnNames(work, 0, start, pause) : undefined;
+  const [solution] = work.lab.solutions;
+  const model = solution && (await inOwnNames(work, solution, start, pause));
 
   const needed = model && isRepair ? await cautionsIn(model, 'repair') : [];
   const own = cautionRemarks(await cautionsIn(work, isRepair ? 'repair' : 'result'), byCommand, needed);
