@@ -27,6 +27,9 @@ function firstComparisonSummary(file: string): string {
   return `${share('exitCode')} of ${cells} cells had the real exit code, and ${share('everything')} agreed in all three`;
 }
 
+/** A cell is named `AGENT:STATE/ACTION`. */
+const statesOf = (cells: readonly string[]) => [...new Set(cells.map((cell) => cell.replace(/\/[^/]+$/, '')))];
+
 export function realAgentsPage(): string {
   const agents = readAgents().sort((one, other) => one.name.localeCompare(other.name));
   const known = readYaml<KnownDifference[]>('known-differences.yaml');
@@ -37,16 +40,14 @@ export function realAgentsPage(): string {
   return page('Agents in bad states', [
     `${agents.length} resource agents of Debian 12 were run by hand on a real node, with something missing, dead, frozen, stale, taken, wrong, restricted or set up already. A cell is one action in one state: a probe, \`monitor\`, \`start\`, \`stop\`, \`validate-all\`, and where they apply \`promote\` and \`demote\`.`,
     `The simulator is compared in the exit code, the exit reason and what the action leaves behind. ${cells - differing} of the ${cells} cells agree in all three. The exit code of the others is equal too, unless the simulator says "not simulated".`,
-    `Before any correction, ${firstComparisonSummary('first-comparison.yaml')}. In a second set, of machines that were set up by hand, ${firstComparisonSummary('first-comparison-by-hand.yaml')}. Expect a share like that in states that are not listed here. [The recordings](../../test/recordings/agent-table/README.md) say more.`,
+    `The simulator was fitted to these cells. At the first try, ${firstComparisonSummary('first-comparison.yaml')}. In a second set, of machines that were set up by hand, ${firstComparisonSummary('first-comparison-by-hand.yaml')}. Expect a share like that in other states. [The recordings](../../test/recordings/agent-table/README.md) say more.`,
     '## Recorded',
-    table(
-      ['agent', 'cells', 'states'],
-      agents.map((agent) => [code(agent.name), String(readCells(agent).length), Object.keys(agent.states).join('; ')]),
-    ),
+    `${codes(agents.map(({ name }) => name))}.`,
+    "[Each agent's states](../../test/recordings/agent-table/states) are listed beside the recordings.",
     '## Differences',
     table(
-      ['reason', 'cells'],
-      known.map(({ reason, cases }) => [reason, codes(cases)]),
+      ['reason', 'agent and state', 'cells'],
+      known.map(({ reason, cases }) => [reason, codes(statesOf(cases)), String(cases.length)]),
     ),
     '## Not recorded, or only in part',
     table(

@@ -38,7 +38,7 @@ function section(sheets: readonly Sheet[], scoreOf: (sheet: Sheet) => Score, nou
   const firstScores = sheets.flatMap(({ id }) => first[id] ?? []);
 
   return [
-    `${share(sheets.map(scoreOf))} ${noun} are equal. Before any correction, ${share(firstScores)} were. Sheets and rows that were added later don't count for that.`,
+    `${share(sheets.map(scoreOf))} ${noun} are equal. The simulator was fitted to them: of the first ones that were recorded, ${share(firstScores)} were equal at the first try.`,
     table(
       ['sheet', 'about', 'nodes', noun, 'equal'],
       sheets.map((sheet) => {

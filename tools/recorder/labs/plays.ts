@@ -41,9 +41,8 @@ interface Setting {
   readonly uncounted?: boolean;
   readonly standIns?: readonly StandIn[];
   readonly obstacle?: string;
-  readonly corrected?: string;
-  readonly rigCorrected?: string;
-  readonly contradicted?: string;
+  readonly caveat?: string;
+  readonly differedAtFirst?: boolean;
   readonly solutionFailed?: boolean;
   readonly differs?: { readonly reason: string; readonly lines: readonly string[] };
 }

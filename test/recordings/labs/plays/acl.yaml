@@ -1,5 +1,5 @@
 nodes: [node1, node2, node3, node4]
-rigCorrected: At first the user's commands weren't found, because Debian keeps `/usr/sbin` off a user's path.
+differedAtFirst: true
 faults: [exam standby, power-off node4]
 show: ["su - cluster-monitor -c 'crm_resource --locate -r web; crm_attribute -n maintenance-mode -v false || echo refused'"]
 standIns:

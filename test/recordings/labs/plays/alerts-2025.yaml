@@ -1,5 +1,5 @@
 nodes: [node1, node2, node3]
-rigCorrected: At first the stand-in for the volume started on another node.
+differedAtFirst: true
 faults: [power-off node3]
 show:
   - grep -os "Node 'node3.example.com' is now 'lost'" /var/spool/mail/root | sort -u | sed 's/^/mail /'

@@ -1,6 +1,6 @@
 kernels: true
 solutionFailed: true
-corrected: A power cut 45 s after the page was written lost it on the real XFS. The lab now runs `sync`, and the simulated XFS would lose it too.
+differedAtFirst: true
 nodes: [node1, node2, node3, node4]
 recovery: 30
 faults: [power-off node1]

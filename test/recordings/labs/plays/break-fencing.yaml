@@ -2,7 +2,8 @@ nodes: [node1, node2]
 checkAfter: [wait# 40, wait# 90]
 wrong:
   no-fencing:
-    rigCorrected: With the script's 10 s of failing fencing it is a race. The agent's last try failed in the solution's recording, and succeeded in a first run of this attempt. The fault now lasts 20 s.
+    differedAtFirst: true
+    caveat: With the script's 10 s of failing fencing, the real agent's last try may fail or succeed. This attempt is played with 20 s.
     attempt:
       from: wrong/no-fencing.sh
       replace: {'10': '20'}

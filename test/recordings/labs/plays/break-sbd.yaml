@@ -1,6 +1,5 @@
 kernels: true
-corrected: A node that came back with corosync but without Pacemaker was `pending`, and the simulator showed it as offline.
-rigCorrected: At first pcsd didn't start after the reset, and the last checkpoint came while node2 was joining.
+differedAtFirst: true
 nodes: [node1, node2, node3, node4]
 checkAfter: [wait# 25]
 faults:

@@ -1,7 +1,7 @@
 nodes: [node1, node2]
 checkAfter: [wait# 90]
 solutionFailed: true
-corrected: The real quorum device's service restarted the killed corosync within a second, so nothing ran twice. The simulated one now does too, and the lab's start turns that off. A simulated node that started alone also expected one vote too many.
+differedAtFirst: true
 wrong:
   longer-wait:
     faults:

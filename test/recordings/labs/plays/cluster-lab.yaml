@@ -1,6 +1,7 @@
 nodes: [node1, node2, node3]
 faults: [power-off node2, repair, isolate node1]
-corrected: The election went both ways, and nothing was changed. In the first recording the isolated node was the DC, and took both others for unclean. In the second it was not, and took the idle one for offline, as in the simulator.
+differedAtFirst: true
+caveat: The outcome depends on which node is elected DC, and real elections went both ways. An isolated DC takes both other nodes for unclean. In the simulator the isolated node is not the DC, and takes the idle one for offline.
 wrong:
   not-enabled:
     attempt:

@@ -4,4 +4,5 @@ faults: [exam node1]
 show:
   - grep -o 'A processor failed' /var/log/cluster/membership.log | sort -u
   - grep -o 'state is now lost' /var/log/pacemaker/$(hostname -s).log | sort -u
-corrected: The rolling restart raced with the sharing of the fencing history, about 5 s after a join. Real nodes kept the history in two runs, and simulated ones lost it, as a real cluster that stops sooner did. The lab now waits between the nodes.
+differedAtFirst: true
+caveat: A rolling restart races with the sharing of the fencing history, so the lab waits between the nodes. Without that wait, simulated nodes lost the history, and real ones kept it unless they stopped sooner.

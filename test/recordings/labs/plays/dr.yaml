@@ -8,4 +8,5 @@ wrong:
     says: when a site is lost, the other has only half of the votes, and no quorum
     seen:
       1-exam-site-lost: ['node3: Expected votes: 4', 'node3: Total votes: 2', 'node3: Quorate: No']
-    corrected: The election went both ways, and nothing was changed. In the first recording the DC was a node of the lost site, and the survivors took the other lost node for offline. In the second they took both for unclean, as in the simulator.
+    differedAtFirst: true
+    caveat: The outcome depends on which node is elected DC, and real elections went both ways. If the DC is at the lost site, the survivors take the other lost node for offline. In the simulator they take both for unclean.

@@ -1,6 +1,6 @@
 kernels: true
 solutionFailed: true
-corrected: The lab made the clone in a second step. The real agent's probe failed before that, and the resource never started. The lab and the simulator were corrected.
+differedAtFirst: true
 nodes: [node1, node2]
 faults:
   - node1# echo '1 lamp' > /var/www/html/orders/1002; sync

@@ -1,7 +1,6 @@
 nodes: [node1, node2]
 faults: [power-off node1]
-rigCorrected: At first the real nodes were at another point of their loop, so the solution's first command met a node that was off.
-corrected: The simulated `crm_mon` didn't report a missing DC unless it was asked to.
+differedAtFirst: true
 standIns:
   - name: point of the loop
     note: The play begins when node2 has booted and is about to fence node1, as in the simulator.

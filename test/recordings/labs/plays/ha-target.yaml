@@ -1,5 +1,5 @@
 kernels: true
-rigCorrected: At first node2 was promoted in the start.
+differedAtFirst: true
 nodes: [node1, node2, node3]
 recovery: 30
 faults:
@@ -16,4 +16,3 @@ standIns:
     note: Either node can be promoted first, so the start moves that role to node1, which has it in the simulator.
     replace:
       sleep 40; crm_resource --wait$: $&; crm_resource -r mirror-clone --ban --promoted -N node2.example.com; sleep 10; crm_resource --wait; crm_resource -r mirror-clone --clear
-corrected: At first the target had started on node2 before its constraints were typed, and drew the promotion there, as it does in the simulator after a pause. The solution now enables it last.

@@ -1,5 +1,5 @@
 kernels: true
-rigCorrected: In a first recording on a much slower kernel, the target didn't log in to itself after its reboot.
+differedAtFirst: true
 nodes: [node1, node2, node3, node4]
 faults: [exam storage-reboot]
 show:

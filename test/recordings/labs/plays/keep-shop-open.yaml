@@ -1,6 +1,6 @@
 kernels: true
 solutionFailed: true
-corrected: At first the cluster's nodes weren't named like their hosts, and DRBD's real fence-peer handler barred both from promotion. The lab and the simulator were corrected.
+differedAtFirst: true
 nodes: [node1, node2, node3]
 show:
   - drbdadm dstate r0

@@ -3,7 +3,7 @@ nodes: [node1, node2]
 checkAfter: [node2# crm_resource --wait]
 faults: [exam alone, exam reunited]
 show: [findmnt -no TARGET /srv/orders, cat /srv/orders/1001.txt]
-corrected: At first the real node was still starting Apache when the solution's ten seconds were over. The solution now waits for the cluster.
+differedAtFirst: true
 wrong:
   not-dead:
     checkAfter: [node2# pcs stonith confirm node1 --force; crm_resource --wait]

@@ -15,7 +15,7 @@ wrong:
     show:
       - ls /dev/mapper | grep ha_lvm
       - crm_failcount -q -G -r ha_fs_sdc | grep -x INFINITY
-    rigCorrected: At first node1 was fenced during the set-up.
+    differedAtFirst: true
     seen:
       solved: ['ha_fs_sdc .*Stopped', 'node1: INFINITY', 'node2: INFINITY', 'node3: INFINITY']
     unseen:

@@ -1,6 +1,6 @@
 kernels: true
 solutionFailed: true
-corrected: The first solution got node1 fenced and left the website stopped. Real multipath made its device under the active volume too, and `lvmdevices --adddev` added nothing. The simulator and the lab were corrected.
+differedAtFirst: true
 nodes: [node1, node2, node3, node4]
 faults:
   - storage-path node1 internal

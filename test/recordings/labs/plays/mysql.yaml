@@ -12,4 +12,4 @@ wrong:
       replace: {order mysql_vip then mysql_srv: order mysql_srv then mysql_vip}
     fails: address
     says: MySQL binds to that address, and can't start without it
-    contradicted: The rig has MariaDB in place of MySQL, and that started without its address. That run wasn't kept. MySQL 8.0.33, started by hand, refused as the card says.
+    obstacle: The rig has MariaDB in place of MySQL, and that starts without its address. MySQL 8.0.33, started by hand, refuses as the card says.

@@ -1,4 +1,4 @@
-rigCorrected: At first the slow node1 was fenced, after the monitor and the stop of `nfs_daemon` had timed out.
+differedAtFirst: true
 kernels: true
 nodes: [node1, node2, node3, node4]
 faults:

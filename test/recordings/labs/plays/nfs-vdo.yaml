@@ -20,8 +20,8 @@ show:
   - exportfs | xargs -r
   - findmnt -no SOURCE /mnt/vdo
   - grep -so abcdefghijklmnopqrstuvwxyz /mnt/vdo/exam
-rigCorrected: At first `nfsnotify` didn't start and `nfsserver` didn't stop on Debian, and nodes were fenced in turn.
-corrected: After a killed mount two monitors race, and a first recording went the other way than the simulator. Both orders are now played, and the lab warns of the one that leaves the export stopped.
+differedAtFirst: true
+caveat: After a killed mount two monitors race, and real nodes may go the other way than the simulator. Both orders are played, and the lab warns of the one that leaves the export stopped.
 wrong:
   address-first:
     # Whether a client's request meets the gap in a failover is a race, so the gap is then held open.
@@ -35,7 +35,7 @@ wrong:
       1-exam-standby: ['vdo_export .*Started node3']
     unseen:
       1-exam-standby: [abcdefghijklmnopqrstuvwxyz]
-    rigCorrected: At first a monitor of `nfsserver` timed out on a busy computer.
+    differedAtFirst: true
     differs:
       reason: >-
         The simulator is kinder. The real client met the gap in the failover, and its writes failed with `Permission denied` from then on, while the simulated one lost nothing.

@@ -1,5 +1,5 @@
 nodes: [node1, node2]
-rigCorrected: At first the play began while the fenced node was still off.
+differedAtFirst: true
 # The fenced node must have returned before the start.
 patience: 30
 faults: [exam standby]
@@ -39,7 +39,7 @@ wrong:
       - 'fault# {kind: heal}'
       - wait# 90
       - look
-    rigCorrected: The restarted primary took the rig about 55 s, and the script went on after 40.
+    differedAtFirst: true
     fails: zero
     says: here it still lets the primary confirm alone
     seen:

@@ -1,7 +1,8 @@
 nodes: [node1, node2]
 checkAfter: [node1# sleep 40, node2# sleep 60]
 solutionFailed: true
-corrected: At first the real agent never started, because of the two bugs of Debian 12 that the stand-in *pgsql* avoids. The simulator has neither, and the chapter and the lab warn of both.
+differedAtFirst: true
+caveat: On Debian 12 the real agent doesn't start without the stand-in *pgsql*. The simulator lacks those two bugs, and the chapter and the lab warn of both.
 faults:
   - node1# psql -h 192.168.90.200 -U postgres shop -c "INSERT INTO orders (item) VALUES ('kept')"
   - power-off node2

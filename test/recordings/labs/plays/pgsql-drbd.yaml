@@ -21,7 +21,7 @@ standIns:
         pcs cluster cib new.xml && pcs -f new.xml $1 clone-max=2 --disabled &&
         pcs -f new.xml constraint location pgsql-drbd-clone rule resource-discovery=never score=-INFINITY '#uname' gt node2.example.com &&
         pcs cluster cib-push new.xml --config
-rigCorrected: In a first recording, the agent refused four instances with DRBD 8.4.
+differedAtFirst: true
 differs:
   reason: DRBD 8.4 joins only two nodes, and the lab's DRBD 9 joins four. The database and its row moved to node2 on the real nodes, and to node4 in the simulator.
   lines:

@@ -1,5 +1,5 @@
 kernels: true
-rigCorrected: At first `pvmove` refused the stand-in's name for the new disk.
+differedAtFirst: true
 nodes: [node1, node2, node3, node4]
 recovery: 30
 faults: [power-off node1]

@@ -12,7 +12,7 @@ wrong:
     show: ["grep -o 'Result of st[a-z]* operation for vip' /var/log/pacemaker/pacemaker.log | sort -u"]
     fails: service
     says: the website is not moved, and goes down with the node
-    contradicted: The card said that the website is not started again, but it started elsewhere once the node had left. The card was corrected.
+    differedAtFirst: true
     seen:
       step-13: ['node1: 192.168.90.200']
       solved: ['node1: rebooted', 'node1: Result of start operation for vip', 'node[23]: Result of start operation for vip']

@@ -1,5 +1,5 @@
 kernels: true
-rigCorrected: At first the watchdog had `nowayout` set, and reset the nodes when the cluster stopped.
+differedAtFirst: true
 nodes: [node1, node2]
 checkAfter: [node1# sleep 5]
 recovery: 90

@@ -19,4 +19,4 @@ wrong:
       look-3: ['tomcat_service .*Started node3', 'node4: Cluster blog']
     unseen:
       solved: [Cluster blog]
-    rigCorrected: At first a monitor timed out on a busy computer.
+    differedAtFirst: true

@@ -1,5 +1,6 @@
 kernels: true
-corrected: In the set-up, node2 first wrote 70 s after node1. Real XFS refused that write, so other orders were lost than the lab says. It now writes at once.
+differedAtFirst: true
+caveat: The set-up writes on both nodes at once. If node2 writes 70 s after node1, real XFS refuses that write, and other orders are lost than the lab says.
 nodes: [node1, node2, node4]
 faults: [power-off node1]
 show:

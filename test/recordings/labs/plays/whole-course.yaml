@@ -21,10 +21,8 @@ show:
   - dlm_tool ls | grep -E '^(name|members)' | sort
   - ss -ltn | grep -o '[0-9.*]*:3306 ' && mysql -Ne 'select "MySQL answers"'
   - grep -s . /ha_sdc/note /mnt/vdo/note /mnt/test_nfs/note /gfs2-share/note
-corrected: >-
-  At first the real node3 couldn't take two volumes back after its boot, since `lvmlockd` wasn't running yet and a system ID needs its lock.
-  The slides on GFS2 now order the earlier volumes after the lock managers.
-  Without that order, the simulator now loses this race too, but only for one of the two.
+differedAtFirst: true
+caveat: The slides on GFS2 order the earlier volumes after the lock managers. Without that order, the real node3 couldn't take two volumes back after its boot, and the simulated one fails for only one of them.
 standIns:
   - name: earlier steps
     note: The real nodes begin with the target's three disks and no cluster, in place of the steps before LVM. The simulator plays those too.
