@@ -10,14 +10,18 @@ const SUMMARY = /^(\d+) of the (\d+) labs were played.*? (\d+) agree.*? (\d+) of
 
 const [, played, all, agreeing, uncorrected] = SUMMARY.exec(readFileSync(REAL_LABS, 'utf8')) ?? [];
 
+/** The numbers in the paragraph that has this link. */
+function numbersBeside(link: string, readme: string): number[] | undefined {
+  const paragraphs = readFileSync(readme, 'utf8').split('\n');
+  const paragraph = paragraphs.find((text) => text.includes(link));
+  return paragraph?.match(/\d[\d,]*/g)?.map((number) => Number(number.replaceAll(',', '')));
+}
+
 test.each([
   { readme: 'README.md', counts: [played, all, agreeing, uncorrected] },
   { readme: 'README.ko.md', counts: [all, played, agreeing, uncorrected] },
 ])('$readme says how many labs were played on real software', ({ readme, counts }) => {
-  const paragraphs = readFileSync(readme, 'utf8').split('\n');
-  const paragraph = paragraphs.find((text) => text.includes(REAL_LABS));
-
-  expect(paragraph?.match(/\d+/g)).toEqual(counts);
+  expect(numbersBeside(REAL_LABS, readme)).toEqual(counts.map(Number));
 });
 
 const steps = recordedSteps();
@@ -33,15 +37,16 @@ function tableNumbers(text: string): number[][] {
   );
 }
 
-test.each(['README.md', 'README.ko.md'])('%s has the counts of `npm run outcomes`', (readme) => {
-  const groups = [...TOOLS.map((tool) => running(steps, tool)), steps];
-  const counts = groups.map((group) => [group.length, having(group, 'wrong outcome').length]);
+const totalsOf = (group: typeof steps) => [group.length, having(group, 'wrong outcome').length];
 
-  expect(tableNumbers(readFileSync(readme, 'utf8'))).toEqual(counts);
+test.each(['README.md', 'README.ko.md'])('%s has the totals of `npm run outcomes`', (readme) => {
+  expect(numbersBeside('docs/figures.md#wrong-outcomes', readme)).toEqual(totalsOf(steps));
 });
 
-test('the figures have the verdicts of `npm run outcomes`', () => {
+test('the figures have the counts of `npm run outcomes`', () => {
   const [section = ''] = /^## Wrong outcomes$.*?^## /ms.exec(readFileSync('docs/figures.md', 'utf8')) ?? [];
+  const byTool = [...TOOLS.map((tool) => running(steps, tool)), steps].map(totalsOf);
+  const byVerdict = VERDICTS.map((verdict) => [having(steps, verdict).length]);
 
-  expect(tableNumbers(section)).toEqual(VERDICTS.map((verdict) => [having(steps, verdict).length]));
+  expect(tableNumbers(section)).toEqual([...byTool, ...byVerdict]);
 });

@@ -1,4 +1,4 @@
-/** The pictures with which the READMEs show storage and the shop. */
+/** The pictures that show storage and the shop. */
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
