@@ -113,14 +113,13 @@ export const IMPORT = {
     }),
   unchecked: (values: Translated) =>
     say({
-      ko: [
-        `다음 내용을 직접 확인하는 목표는 없습니다: ${values.ko}`,
-        '채점하려면 목표를 추가합니다. 대부분의 파라미터는 본문의 문장에 이름=값 형태로 쓰기만 해도 됩니다.',
-      ],
-      en: [
-        `no goal checks this directly: ${values.en}`,
-        'to grade a value, add a goal; for most parameters, NAME=VALUE in a sentence will do',
-      ],
+      ko: [`다음 내용을 직접 확인하는 목표는 없습니다: ${values.ko}`, '채점하려면 검사를 추가합니다.'],
+      en: [`no goal checks this directly: ${values.en}`, 'to grade it, add a check'],
+    }),
+  offered: (id: string, value: Translated) =>
+    say({
+      ko: [`다음 값은 요구하지 않습니다: ${value.ko}`, `요구하려면 프런트 매터의 goals에 "${id}: {}" 항목을 씁니다.`],
+      en: [`this isn't demanded: ${value.en}`, `to demand it, put "${id}: {}" under goals in the front matter`],
     }),
   literal: (paths: string) =>
     say({

@@ -38,6 +38,8 @@ export interface BuiltLab {
   readonly broken: readonly string[];
   /** Also those that the setting `goals` drops. */
   readonly proposals: readonly Proposal[];
+  /** Also those that it takes. Their lines are the exercise's. */
+  readonly offers: readonly Proposal[];
 }
 
 interface BuildOptions {
@@ -88,7 +90,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
   };
   const proposed = await propose(draft, start.begun, numbered, onProgress);
 
-  const proposals = keptProposals(proposed.proposals, settings.goals);
+  const proposals = keptProposals(proposed, settings.goals);
   const ids = [...idsFor(proposals)];
   const { source: graded, orphans } = withChangedGoals(
     addProposals(ungraded, proposals, proposed.tolerated, language) ?? ungraded,
@@ -97,8 +99,9 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
   );
 
   const isCheckedBy = (some: readonly Proposal[], number: number) => some.some((each) => checks(each, number));
+  const taken = proposed.offers.filter(({ key }) => proposals.some((each) => each.key === key));
   const unnoticed = [
-    ...proposed.unnoticed,
+    ...proposed.unnoticed.filter(({ line }) => !isCheckedBy(taken, line)),
     ...numbered.filter(
       ({ machine, line }) =>
         machine !== 'wait' && isCheckedBy(proposed.proposals, line) && !isCheckedBy(proposals, line),
@@ -164,5 +167,6 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
     ],
     broken: unique(broken.map(({ name }) => name)),
     proposals: proposed.proposals,
+    offers: proposed.offers.map((offer) => ({ ...offer, line: lineOf(offer.line ?? 1) })),
   };
 }

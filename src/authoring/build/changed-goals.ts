@@ -2,15 +2,18 @@
 import { entryOf } from '../../kernel/records';
 import type { Settings } from '../explicit/model';
 import { type Fields, parseLeniently, withItems } from '../lab-yaml';
-import type { Proposal } from '../proposals/proposal';
+import type { Proposal, Proposed } from '../proposals/proposal';
 
 type Changes = Settings['goals'];
 
 const WORDING = ['text', 'weight'];
 
-/** The proposals that the author hasn't dropped. A goal's id is its key, so that a change finds it again. */
-export const keptProposals = (proposals: readonly Proposal[], changes: Changes = {}): Proposal[] =>
-  proposals.filter(({ key }) => entryOf(changes, key) !== null).map((each) => ({ ...each, name: each.key }));
+/** The proposals that the author hasn't dropped, and the offers that they took. A goal's id is its key, so that a change finds it again. */
+export const keptProposals = ({ proposals, offers }: Proposed, changes: Changes = {}): Proposal[] =>
+  [
+    ...proposals.filter(({ key }) => entryOf(changes, key) !== null),
+    ...offers.filter(({ key }) => entryOf(changes, key)),
+  ].map((each) => ({ ...each, name: each.key }));
 
 /** `ids` are those of the goals in `source`. `orphans` only reword a goal that is no longer proposed. */
 export function withChangedGoals(source: string, ids: readonly string[], changes: Changes = {}) {

@@ -102,7 +102,7 @@ export interface Settings {
   readonly broken?: readonly string[];
   /** Further items for `exempt` in lab.yaml. */
   readonly exempt?: readonly string[];
-  /** By id: fields that replace those of a proposed goal, a whole new goal, or null to drop one. */
+  /** By id: fields that replace those of a proposed goal, a whole new goal, or null to drop one. Any fields take an offer. */
   readonly goals?: Readonly<Record<string, Fields | null>>;
   /** Other solutions that should pass, as scripts. */
   readonly accepted?: readonly string[];

@@ -1,9 +1,10 @@
-import type { Problem } from '../../lab/format/problem';
+import { entryOf } from '../../kernel/records';
+import { type Problem, problemIn } from '../../lab/format/problem';
 import { readSite } from '../../lab/format/site/read-site';
 import { frontMatterOf } from '../explicit/front-matter';
 import type { Exercise } from '../guess/reading';
 import { yamlText } from '../lab-yaml';
-import type { ImportProgress } from '../messages';
+import { IMPORT, type ImportProgress } from '../messages';
 import { type Imported, Importer, type ImporterOptions } from './importer';
 
 export interface ImportOptions extends Omit<ImporterOptions, 'topology' | 'isGuide' | 'tools'> {
@@ -23,10 +24,15 @@ export async function importExercise(exercise: Exercise, options: ImportOptions)
     const { settings } = frontMatterOf(markdown);
     if (settings.site) onSite?.(site?.text ?? yamlText(settings.site));
   };
-  await importer.play(exercise, { onRead, onProgress });
+  const { markdown } = await importer.play(exercise, { onRead, onProgress });
 
   const imported = await importer.build(onProgress);
+  const { goals } = frontMatterOf(markdown).settings;
+  const offered = imported.offers.flatMap(({ key, text, line }) =>
+    entryOf(goals, key) ? [] : problemIn(exercise.file, IMPORT.offered(key, text), line),
+  );
+
   const originOf = importer.origins();
   const traced = (problem: Problem) => ({ ...problem, line: originOf(problem.line) });
-  return { ...imported, problems: imported.problems.map(traced), notes: imported.notes.map(traced) };
+  return { ...imported, problems: imported.problems.map(traced), notes: [...offered, ...imported.notes].map(traced) };
 }

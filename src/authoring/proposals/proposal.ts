@@ -22,7 +22,7 @@ export interface Proposal {
   readonly promise?: PromiseFile;
 }
 
-/** What a line of the solution sets, and no proposed goal checks directly. */
+/** What a line of the solution is given, and no goal can check. */
 export interface Unchecked {
   readonly line: number;
   readonly values: Translated;
@@ -30,6 +30,8 @@ export interface Unchecked {
 
 export interface Proposed {
   readonly proposals: readonly Proposal[];
+  /** Goals for the other values that the solution sets. They count only if the author asks for them. */
+  readonly offers: readonly Proposal[];
   /** The steps that change something, but that no goal needs. */
   readonly unnoticed: readonly ScriptStep[];
   readonly unchecked: readonly Unchecked[];

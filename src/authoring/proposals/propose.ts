@@ -19,7 +19,7 @@ import type { Proposal, Proposed } from './proposal';
 import { nameOf, primitivesOf } from './selectors';
 import { StateChooser } from './state-chooser';
 import { tolerancesFor } from './tolerances';
-import { uncheckedValues } from './unchecked';
+import { offeredGoals, uncheckedValues } from './unchecked';
 
 const NAME = /`([^`\s]+)`|\*\*([^*\s]+)\*\*|["“]([\w-]+)["”]|(?:\b(?:called|named)|이름은) ([\w-]+)/g;
 
@@ -98,6 +98,7 @@ export async function propose(
   const exempt = lab ? await exemptionsFor(lab, solved, right) : [];
   return {
     proposals: [...proposals, ...usual, ...described.promises],
+    offers: proposalsOf(offeredGoals(state.unchecked(), goals), steps),
     unnoticed,
     unchecked,
     unkept: described.unkept,

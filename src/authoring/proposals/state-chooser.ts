@@ -109,14 +109,14 @@ export class StateChooser {
   }
 
   /** The changes that no entry demands. A selector has its agent already. */
-  unchecked(): (Change & { readonly step: number })[] {
+  unchecked(): Demanded[] {
     const isNamed = ({ subject, key, value }: Change) =>
       key === 'agent' && subject.split(/[ |]/).includes(String(value));
     // Only the direction is left to say, which the sentence for a colocation doesn't have.
     const isDirection = ({ key }: Change) => key.startsWith('follows ');
     return this.#changes
       .filter((change) => !this.#demanded.has(idOf(change)) && !isNamed(change) && !isDirection(change))
-      .map((change) => ({ ...change, step: this.#stepOf(change) }));
+      .map((change) => ({ ...change, kind: 'plain', step: this.#stepOf(change) }));
   }
 
   #lastingChanges(from: World): Change[] {

@@ -1,12 +1,12 @@
 /** Lists what a solution sets and no proposed goal checks directly. */
+import { selectorIn } from '../../lab/grading/state';
 import { readCommandLine } from '../../shell/bash/command-line';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
-import { joined } from '../../text/translated';
 import { opensCrm } from '../chooser/crm-session';
 import type { ChosenGoal } from './goal-of';
 import type { Unchecked } from './proposal';
-import { sentencesFor } from './sentences';
-import type { Change } from './state-changes';
+import type { Demanded } from './state-chooser';
+import { stateGoals } from './state-goals';
 
 const tokensOf = (text: string) =>
   (text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []).map((token) => token.replace(/^0(?=\d)/, ''));
@@ -40,6 +40,19 @@ function valuesIn(command: string): string[] {
   );
 }
 
+/** A value is one setting on all machines, now and after a reboot. A file's lines go together. */
+const settingOf = ({ subject, key }: Demanded) =>
+  `${selectorIn(subject) ?? ''} ${key.replace(/ permanent$|(?<=^file \S+ line) .*/, '')}`;
+
+/** A goal for each value that `goals` leave open. */
+export function offeredGoals(changes: readonly Demanded[], goals: readonly ChosenGoal[]): ChosenGoal[] {
+  const open = changes.filter(({ key }) => !goals.some(({ name }) => key.split(' ').includes(`quorum.${name}`)));
+
+  return [...Map.groupBy(open, settingOf)].flatMap(([setting, alike]) =>
+    stateGoals(alike, []).map((goal) => ({ ...goal, name: `value ${setting}` })),
+  );
+}
+
 /**
  * The state knows only so many topics. So a typed value is listed too, unless it shows in a goal or in the state.
  * `unnoticed` are the steps that are reported as a whole.
@@ -47,7 +60,7 @@ function valuesIn(command: string): string[] {
 export function uncheckedValues(
   steps: readonly ScriptStep[],
   goals: readonly ChosenGoal[],
-  changes: readonly (Change & { readonly step: number })[],
+  changes: readonly Demanded[],
   unnoticed: readonly ScriptStep[],
 ): Unchecked[] {
   const asked = goals.map(({ goal }) => goal);
@@ -59,17 +72,13 @@ export function uncheckedValues(
   // A goal asks for an option that is switched on by its name alone.
   const isKnown = (word: string) =>
     hasTokens(word.replace(/^-\w |^[\w.-]+=/, '')) || hasTokens(word.replace(/=(1|true|yes|on)$/, ''));
-  const open = changes.filter(({ key }) => !goals.some(({ name }) => key.split(' ').includes(`quorum.${name}`)));
-  const ofLine = (line: number) => {
-    const typed = steps
-      .filter((step) => step.line === line && !isDirective(step) && !unnoticed.includes(step))
+
+  return [...Map.groupBy(steps, ({ line }) => line)].flatMap(([line, own]) => {
+    const typed = own
+      .filter((step) => !isDirective(step) && !unnoticed.includes(step))
       .flatMap(({ command }) => valuesIn(command).filter((text) => !isKnown(text)));
-    const sentences = sentencesFor(open.filter(({ step }) => (steps[step]?.line ?? 1) === line));
     const values = [...new Set(typed)].join(' · ');
-    const rest = { ko: `입력한 값은 ${values}입니다.`, en: `The command gives ${values}.` };
-    return joined(...sentences, ...(values === '' ? [] : [rest]));
-  };
-  return [...new Set(steps.map(({ line }) => line))]
-    .map((line) => ({ line, values: ofLine(line) }))
-    .filter(({ values }) => values.en !== '');
+
+    return values ? { line, values: { ko: `입력한 값은 ${values}입니다.`, en: `The command gives ${values}.` } } : [];
+  });
 }

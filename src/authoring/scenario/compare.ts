@@ -9,6 +9,7 @@ import { isBuild } from './edit';
 import { faultRow } from './fault-row';
 import { HEADLINES, type WorkMessages, workMessages } from './messages';
 import type { Comparison, ComparisonProgress, Row, RowPicture, Scenario } from './model';
+import { namesRow } from './names-row';
 import { ownFault } from './own-faults';
 import { isPuzzle } from './puzzle';
 import { restRow } from './rest-row';
@@ -85,6 +86,7 @@ async function compared(scenario: Scenario, tell: (progress: ComparisonProgress)
     () => setUpRow(scenario, subject),
     () => remembered(subject, 'shortcuts', () => shortcutsRow(scenario, subject)),
     () => settingsRow(scenario, rows, subject),
+    async () => namesRow(scenario, subject),
     () => remembered(subject, `approved ${isPuzzle(scenario)}`, () => approvedRow(scenario, subject)),
   );
 

@@ -59,6 +59,11 @@ export const withChoice = (scenario: Scenario, row: Row, ids: readonly string[])
   choices: { ...scenario.choices, [row.id]: ids },
 });
 
+export function withDemandToggled(scenario: Scenario, row: Row, id: string): Scenario {
+  const chosen = chosenOf(scenario, row);
+  return withChoice(scenario, row, chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id]);
+}
+
 export function withRowTicked(scenario: Scenario, row: Row, isTicked: boolean): Scenario {
   const defaults = defaultsOf(scenario, row);
   const ids = defaults.length > 0 ? defaults : row.demands.slice(0, 1).map(({ id }) => id);

@@ -157,9 +157,11 @@ export function entriesIn(check: NonNullable<Behaviour['state']>, world: World):
 }
 
 function reasonFor(world: World, { subject, key, value }: Entry): Translated {
-  // A student knows a resource by its id, not by a selector's parameters or alternatives.
-  const idOf = (selector: string) =>
-    (/[ |]/.test(selector) && findResources(world, selector)?.primitives[0]?.id) || selectorName(selector);
+  // A student knows a resource by its id, not by a selector's agent, parameters or alternatives.
+  const idOf = (selector: string) => {
+    const found = findResources(world, selector)?.primitives[0];
+    return found && (/[ |]/.test(selector) || found.type === selector) ? found.id : selectorName(selector);
+  };
   const owner = idOf(selectorIn(subject) ?? subject);
   // A line may be a repair that students must find.
   const path = /^file (\S+) (line|digest) /.exec(key)?.[1];

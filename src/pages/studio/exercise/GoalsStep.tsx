@@ -4,6 +4,7 @@ import { uniqueId } from '../../../authoring/lab-yaml';
 import { gradableLab } from '../../../authoring/partial-lab';
 import type { OwnCheck, RowPicture, Scenario } from '../../../authoring/scenario/model';
 import { promptFor } from '../../../authoring/script-text';
+import { entryOf } from '../../../kernel/records';
 import { asTranslated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
@@ -11,6 +12,7 @@ import { Notes } from '../../shared/notebook/Notes';
 import shared from '../../shared/notebook/notebook.module.css';
 import { useDraft } from '../drafts/draft';
 import { AddCheck } from '../scenario/AddCheck';
+import { OpenDemands } from '../scenario/OpenDemands';
 import { RemoveButton } from '../scenario/RemoveButton';
 import { useStepMessages } from '../scenario/use-step-messages';
 import { Watch } from '../scenario/Watch';
@@ -38,10 +40,14 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
   const close = useCallback(() => open(undefined), []);
   if (isBuiltDifferently || !lab) return <KeptGoals />;
 
-  const proposed = lab.proposals.map(({ key }) => key);
+  const proposed = [...lab.proposals, ...lab.offers].map(({ key }) => key);
   const own = Object.entries(goals).flatMap(([key, goal]) =>
     goal && !proposed.includes(key) ? { key, text: asTranslated(key) } : [],
   );
+  const offers = lab.offers.map(({ key, text }) => {
+    const isTaken = Boolean(entryOf(goals, key));
+    return { key, text, isTaken, toggle: () => changeGoal(session, key, isTaken ? undefined : {}) };
+  });
 
   const add = ({ text, command, on }: OwnCheck) => {
     const succeeds = (typeof on === 'string' ? nodes : [on.machine]).map((name) => promptFor(name, 'root') + command);
@@ -82,12 +88,9 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
           <RemoveButton name={t.accepted(at + 1)} remove={() => setListed(session, 'accepted', script, false)} />
         </p>
       ))}
-      {lab.notes.length > 0 && (
-        <section aria-label={t.notes}>
-          <strong>{t.notes}</strong>
-          <Notes notes={lab.notes} source={lab.files[EXERCISE_FILE]} />
-        </section>
-      )}
+      <OpenDemands offers={offers}>
+        <Notes notes={lab.notes} source={lab.files[EXERCISE_FILE]} />
+      </OpenDemands>
     </Sheet>
   );
 }

@@ -88,18 +88,21 @@ function startSession(text: string): NotebookSession {
     keptText = null;
     updateFiles({ [EXERCISE_FILE]: now.text });
   });
-  if (text !== '') session.open(text);
   return session;
+}
+
+function openStoredText(session: NotebookSession, confirmed: string): void {
+  const text = withReopenedPlan(confirmed, storedText() ?? '');
+  if (text !== storedText()) updateFiles({ [EXERCISE_FILE]: text });
+  session.open(text);
 }
 
 /** Plays what the author has typed into the exercise, in the steps or in *Files*. */
 export function readEditedText(session: NotebookSession): void {
   if (showsStoredText(session.state)) return;
 
-  const text = withReopenedPlan(session.state.text, storedText() ?? '');
   keptText = null;
-  updateFiles({ [EXERCISE_FILE]: text });
-  session.open(text);
+  openStoredText(session, session.state.text);
 }
 
 function isConfirmed(text: string): boolean {
@@ -114,7 +117,12 @@ export function followDraft(): void {
     if (generation === before.generation && (text === undefined) === (session === null)) return;
 
     session?.stop();
-    useDraftSession.setState({ ...NEW, session: text === undefined ? null : startSession(text) });
-    if (text !== undefined && isConfirmed(text)) useDraftSession.setState({ step: 'test', reached: 'handOut' });
+    const opened = text === undefined ? null : startSession(text);
+    useDraftSession.setState({ ...NEW, session: opened });
+    if (!opened || !text) return;
+
+    // Words are saved as they are typed, so the page may have been left before they were read.
+    openStoredText(opened, keptText ?? generated?.[EXERCISE_FILE] ?? '');
+    if (isConfirmed(opened.state.text)) useDraftSession.setState({ step: 'test', reached: 'handOut' });
   });
 }

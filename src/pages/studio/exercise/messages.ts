@@ -24,7 +24,6 @@ const en = {
   setupScript: (machine: string) => `Its commands, each after a prompt, as in \`${machine}# mkdir /data\``,
   inferAgain: 'Infer from the text again',
 
-  notes: 'What the test leaves open',
   meantToFail: (name: string) => `This is meant not to work: ${name}`,
   builtDifferently:
     'The lab is as you left it. This release would build it differently, and does so at your next change, which may give it other goals and a new revision.',
@@ -84,7 +83,6 @@ const ko: typeof en = {
   setupScript: (machine) => `사전 준비 명령. 각 명령 앞에 프롬프트를 씁니다. 예: \`${machine}# mkdir /data\``,
   inferAgain: '문서에서 다시 추론',
 
-  notes: '테스트가 확인하지 못하는 내용',
   meantToFail: (name) => `동작하지 않는 것이 의도입니다: ${name}`,
   builtDifferently:
     '실습은 마지막으로 저장한 그대로입니다. 이 버전은 실습을 다르게 만들기 때문에, 다음에 내용을 고치면 목표와 리비전이 달라질 수 있습니다.',

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { chosenOf, withChoice, withoutCheck, withRowTicked } from '../../../authoring/scenario/edit';
+import { chosenOf, withDemandToggled, withoutCheck, withRowTicked } from '../../../authoring/scenario/edit';
 import type { Row, Scenario } from '../../../authoring/scenario/model';
 import { useTranslate } from '../../messages';
 import { FaultDrawing } from '../../shared/tiles/FaultDrawing';
@@ -40,10 +40,7 @@ export function TestRow({ scenario, row, isFirst, watch }: Props) {
     setShowsDemands(isTicked);
   };
 
-  const toggleDemand = (id: string) => {
-    const ids = chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id];
-    changeScenario((latest) => withChoice(latest, row, ids));
-  };
+  const toggleDemand = (id: string) => changeScenario((latest) => withDemandToggled(latest, row, id));
 
   return (
     <li aria-label={name}>

@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
-import { chosenRows, isBuild } from '../../../authoring/scenario/edit';
+import { chosenOf, chosenRows, isBuild, withDemandToggled } from '../../../authoring/scenario/edit';
 import type { Comparison, Row, Scenario, Ticket } from '../../../authoring/scenario/model';
 import { isDiscreet } from '../../../authoring/scenario/puzzle';
 import { LANGUAGES } from '../../../text/translated';
 import { useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
+import { OpenDemands } from './OpenDemands';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
 import { changeScenario } from './step-actions';
@@ -72,8 +73,21 @@ export function TicketStep({ scenario, comparison }: { scenario: Scenario; compa
         </label>
       )}
       {comparison && <Demanded rows={chosenRows(scenario, comparison.rows)} />}
+      {comparison && <OpenDemands offers={comparison.rows.flatMap((row) => offersOf(scenario, row))} />}
     </Screen>
   );
+}
+
+/** The values and names that the repair brings, and that no outcome depends on. */
+function offersOf(scenario: Scenario, row: Row) {
+  const open = row.actions ? [] : row.demands.filter(({ differs, isDefault }) => differs && !isDefault);
+
+  return open.map(({ id, text }) => ({
+    key: id,
+    text,
+    isTaken: chosenOf(scenario, row).includes(id),
+    toggle: () => changeScenario((latest) => withDemandToggled(latest, row, id)),
+  }));
 }
 
 /** A right repair fails if the test demands something that the ticket doesn't ask for. */

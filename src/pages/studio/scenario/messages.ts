@@ -76,6 +76,11 @@ const en = {
     service: 'the node that runs the service',
     add: 'Add',
   },
+  open: {
+    title: 'What the test leaves open',
+    order: 'The order of the steps isn’t graded.',
+    offers: 'Tick each value or name that your text asks for.',
+  },
 
   whatStudentsRead: 'What do students read?',
   ticketNote: 'Describe the symptom and what must work again, but not the cause. One language is enough.',
@@ -200,6 +205,11 @@ const ko: typeof en = {
     nodes: '모든 노드',
     service: '서비스를 실행 중인 노드',
     add: '추가',
+  },
+  open: {
+    title: '테스트가 확인하지 않는 내용',
+    order: '작업 순서는 채점하지 않습니다.',
+    offers: '본문에서 요구하는 값이나 이름을 선택하십시오.',
   },
 
   whatStudentsRead: '학생이 읽을 내용을 작성하십시오',
