@@ -48,20 +48,6 @@ function withReading(step: ExerciseStep, given: Partial<Reading>, all: readonly 
   };
 }
 
-function changedReading({ steps, reading }: Of<'reading'>): Change {
-  return (step, all) => {
-    if (!steps.includes(step.index)) return undefined;
-    if (!reading.file || !isCommandStep(step) || step.form !== 'block') return [withReading(step, reading, all)];
-
-    // Lines that were taken for commands and their output are one file's text.
-    const chosen = all.filter(({ index }) => steps.includes(index));
-    if (step !== chosen[0]) return [];
-
-    const lines = chosen.flatMap(({ comments, text, input, output }) => [...comments, text, ...input, ...output]);
-    return [newStep(lines.join('\n'), withReading(step, reading, all).reading)];
-  };
-}
-
 function joinedToPrevious(field: 'input' | 'output', index: number): Change {
   return (step, all) => {
     const moved = all[index];
@@ -164,7 +150,9 @@ export function corrected(markdown: string, correction: Correction): string {
 
   switch (correction.kind) {
     case 'reading':
-      return rewritten(markdown, changedReading(correction));
+      return rewritten(markdown, (step, all) =>
+        correction.steps.includes(step.index) ? [withReading(step, correction.reading, all)] : undefined,
+      );
     case 'confirmPlan':
       return withConfirmedPlan(markdown);
     case 'text':

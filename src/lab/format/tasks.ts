@@ -42,13 +42,6 @@ export function commandBlocks(markdown: string): CommandBlock[] {
   return blocks;
 }
 
-/** Turns a block into a task, or back. */
-export function withTask(markdown: string, { from, machines }: CommandBlock, isTask: boolean): string {
-  const lines = markdown.split('\n');
-  lines[from] = `${FENCE.exec(lines[from] ?? '')?.[1]}sh ${machines.join()}${isTask ? ' task' : ''}`;
-  return lines.join('\n');
-}
-
 /** The text as students get it. Its other lines keep their numbers. */
 export function withTasksHidden(markdown: string): string {
   const lines = markdown.split('\n');

@@ -9,7 +9,7 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { Clock } from './Clock';
 import { closeDraft, useDraft } from './drafts/draft';
-import { canSaveFolder, saveFolder, saveStudentZip, saveZip } from './drafts/saving';
+import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
 import { requireReadyLab } from './exercise/readiness';
 import { showFaults } from './layout';
 import { studioMessages } from './messages';
@@ -85,8 +85,7 @@ function DraftTools() {
       note: canSaveFolder ? 'Ctrl S' : t.notHere,
     },
     { label: t.asZip, run: () => saveZip().catch(showErrorNotice), note: canSaveFolder ? undefined : 'Ctrl S' },
-    { label: t.asStudentZip, run: () => saveStudentZip().catch(showErrorNotice) },
-    { label: t.asLink, run: () => setLinking(requireReadyLab()) },
+    { label: t.forStudents, run: () => setLinking(requireReadyLab()) },
   ];
   return (
     <>

@@ -15,7 +15,6 @@ const en = {
 
   newOrOpen: 'New or open',
   newLab: 'New lab',
-  hiddenBlocks: (hidden: number, of: number) => `Tasks: ${hidden} of ${of} command blocks are hidden from students`,
   blank: 'An empty lab',
   blankNote: 'Write lab.yaml and the solution yourself.',
   templates: 'Start from a template',
@@ -28,8 +27,6 @@ const en = {
   open: 'Open',
   noLab:
     'No lab.yaml or Killercoda index.json was found. Choose the folder of one lab or scenario, or the file of one exercise.',
-  converted:
-    'The scenario now runs on node1, a simulated CentOS machine. Finish these remaining tasks, which are also noted in lab.yaml, and then prove the lab:',
 
   drafts: 'Drafts',
   noSuchDraft: 'That draft isn’t in this browser. To share a lab, save it as a link or a zip.',
@@ -42,14 +39,12 @@ const en = {
   asFolder: 'Folder',
   asZip: 'Zip with solutions',
   asStudentZip: 'Zip for students',
-  asLink: 'Link',
+  forStudents: 'Link or zip for students',
   notHere: 'needs Chromium and https',
   savedIn: (folder: string) => `Saved in the folder ${folder}.`,
   replace: (names: string) => `A different version of ${names} already exists. Replace it?`,
   link: 'Link for students',
   studentEdition: 'Student edition, without solutions',
-  linkHoldsEdition:
-    'The link contains the lab without its solution files, so keep your draft or its zip. Students see any commands in its text. Nothing is uploaded.',
   isStudentEdition: 'This is a student edition, which can’t be edited. Open the instructor’s full lab.',
   linkHolds: 'The link contains the whole lab, including its solution. Nothing is uploaded.',
   linkSecretExam:
@@ -64,8 +59,6 @@ const en = {
     `The link has ${length} characters, so email and chat apps may truncate it. A web page or your LMS keeps it whole.`,
   wayOut: 'Ctrl+F6 leaves the terminal.',
   linkLocal: 'This address only works on this computer. Replace the part before # with the address that students use.',
-  forClass: 'Class page',
-  asStudent: 'Open as a student',
 
   loading: 'Loading the editor…',
   editor: (file: string) => `${file}. After Ctrl+M, Tab leaves the editor.`,
@@ -145,7 +138,6 @@ const ko: StudioMessages = {
 
   newOrOpen: '새로 만들기·열기',
   newLab: '새 실습',
-  hiddenBlocks: (hidden, of) => `과제: 명령 블록 ${of}개 중 ${hidden}개를 학생에게 숨깁니다`,
   blank: '빈 실습',
   blankNote: 'lab.yaml과 풀이를 직접 작성합니다.',
   templates: '템플릿으로 시작하기',
@@ -158,8 +150,6 @@ const ko: StudioMessages = {
   open: '열기',
   noLab:
     'lab.yaml도 Killercoda의 index.json도 없습니다. 실습이나 시나리오 하나의 폴더, 또는 실습 문서 파일 하나를 선택하십시오.',
-  converted:
-    '시나리오를 시뮬레이션된 CentOS 머신 node1에서 실행하도록 옮겼습니다. 남은 작업은 lab.yaml에도 적어 두었습니다. 마친 뒤 검증하십시오.',
 
   drafts: '초안',
   noSuchDraft: '이 브라우저에는 그 초안이 없습니다. 실습을 전달하려면 링크나 zip으로 저장하십시오.',
@@ -172,14 +162,12 @@ const ko: StudioMessages = {
   asFolder: '폴더',
   asZip: '풀이 포함 zip',
   asStudentZip: '학생용 zip',
-  asLink: '링크',
+  forStudents: '학생용 링크나 zip',
   notHere: 'Chromium과 https 필요',
   savedIn: (folder) => `${folder} 폴더에 저장했습니다.`,
   replace: (names) => `내용이 다른 ${names} 파일이 이미 있습니다. 바꾸시겠습니까?`,
   link: '학생용 링크',
   studentEdition: '풀이를 뺀 학생용 사본',
-  linkHoldsEdition:
-    '링크에는 풀이 파일이 들어 있지 않으므로 초안이나 zip을 보관하십시오. 본문에 있는 명령은 학생에게 보입니다. 업로드되는 것은 없습니다.',
   isStudentEdition: '학생용 사본은 편집할 수 없습니다. 강사용 원본 실습을 여십시오.',
   linkHolds: '링크에는 풀이를 포함한 실습 전체가 들어 있습니다. 업로드되는 것은 없습니다.',
   linkSecretExam:
@@ -193,8 +181,6 @@ const ko: StudioMessages = {
     `링크가 ${length}자여서 메일이나 메신저에서 잘릴 수 있습니다. 웹 페이지나 LMS에 게시하면 안전합니다.`,
   wayOut: 'Ctrl+F6을 누르면 터미널에서 나갑니다.',
   linkLocal: '이 주소는 이 컴퓨터에서만 열립니다. # 앞을 학생이 쓰는 주소로 바꾸십시오.',
-  forClass: '수업 페이지',
-  asStudent: '학생 화면으로 열기',
 
   loading: '편집기를 불러오는 중입니다…',
   editor: (file) => `${file}. Ctrl+M을 누르면 Tab으로 편집기를 벗어납니다.`,

@@ -73,8 +73,8 @@ export const restart = () => enqueue('starting', () => begin(null));
 
 export const play = (script: string) => enqueue('playing', () => begin(script));
 
-/** Replaces the machines by a copy from an exercise, and records what is typed on them. */
-export const recordIn = (world: World) => enqueue('starting', () => sandbox.recordIn(world));
+/** Replaces the machines by a copy from an exercise. */
+export const loadWorld = (world: World) => enqueue('starting', () => sandbox.load(world));
 
 /** Connects the shared terminals and topology to the studio's own engine, which saves nothing. */
 export function launchSandbox(): void {

@@ -3,32 +3,30 @@ import { entryOf } from '../../../kernel/records';
 import { bytesOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
-import { useSettings } from '../../shared/state/settings';
 import { studioMessages } from '../messages';
-import { showErrorNotice, showNotice } from '../notices';
+import { showErrorNotice } from '../notices';
 import { reopenedSteps } from '../scenario/reopened-steps';
 import { beginDraft, beginScenario, openDraft, showFile, updateFiles, useDraft } from './draft';
 import { draftStore } from './draft-store';
 import { asExercise, sourceOf } from './exercise';
 import { fromKillercoda } from './killercoda';
-import { tasksIn } from './killercoda-tasks';
 
 /** Opens a lab, an exercise or a Killercoda scenario as a new draft, or shows why it can't. */
 export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise<void> {
   try {
     const files = await source;
-    const isLab = 'lab.yaml' in files;
-    if (!isLab && !('index.json' in files)) {
+    if (!('lab.yaml' in files)) {
+      if ('index.json' in files) return await beginDraft(fromKillercoda(files), {});
+
       const exercise = asExercise(files);
       if (!exercise) return showErrorNotice(getMessages(studioMessages).noLab);
       return await beginDraft(exercise.files, {}, exercise.name);
     }
-    if (isLab && textAt(files['lab.yaml'], 'edition') === 'student')
+    if (textAt(files['lab.yaml'], 'edition') === 'student')
       return showErrorNotice(getMessages(studioMessages).isStudentEdition);
-    const lab = isLab ? files : fromKillercoda(files, useSettings.getState().language);
-    const steps = reopenedSteps(lab);
-    await (steps ? beginScenario(steps, lab) : beginDraft(lab, sourceOf(lab)));
-    if (!isLab) showNotice([getMessages(studioMessages).converted, ...tasksIn(lab['lab.yaml'] ?? '')].join('\n• '));
+
+    const steps = reopenedSteps(files);
+    await (steps ? beginScenario(steps, files) : beginDraft(files, sourceOf(files)));
   } catch (error) {
     showErrorNotice(error);
   }

@@ -40,13 +40,6 @@ const en = {
   backToPlan: 'Back to the plan',
   terminalBefore: (step: number) => `Terminal just before step ${step}`,
   openingTerminal: 'Copying the machines…',
-  typedCommands: 'What you type here:',
-  insertBefore: (step: number) => `Add before step ${step}`,
-  replaceStep: (step: number) => `Replace step ${step}`,
-  addToSetup: 'Add to the setup',
-  nothingTyped: 'Nothing that you typed has changed the machines.',
-  faultIsNoStep:
-    'A button can’t become a step. Open a new terminal, and use a command, such as virsh start on the host.',
 
   asTasks: 'Hide the commands from students, as tasks',
   obstacles: {
@@ -99,13 +92,6 @@ const ko: typeof en = {
   backToPlan: '실행 계획으로',
   terminalBefore: (step) => `${step}단계 직전의 터미널`,
   openingTerminal: '머신을 복사하는 중입니다…',
-  typedCommands: '여기에 입력한 명령:',
-  insertBefore: (step) => `${step}단계 앞에 추가`,
-  replaceStep: (step) => `${step}단계 대신 사용`,
-  addToSetup: '사전 준비에 추가',
-  nothingTyped: '입력한 명령 중 머신을 바꾼 것이 없습니다.',
-  faultIsNoStep:
-    '버튼으로 한 조작은 단계가 될 수 없습니다. 터미널을 새로 열고 호스트의 virsh start 같은 명령을 사용하십시오.',
 
   asTasks: '명령을 학생에게 숨기고 과제로 내기',
   obstacles: {

@@ -12,7 +12,6 @@ import { useSettings } from '../../shared/state/settings';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
 import { Pane } from './Pane';
-import { Tasks } from './Tasks';
 
 /** Opens links in a new tab, resolved against the student page, so that the studio stays open. */
 function openLinkInNewTab(event: MouseEvent): void {
@@ -31,12 +30,10 @@ export function Preview() {
   const language = edited?.split('.').at(-2) ?? uiLanguage;
   const files = useDeferredValue(useDraft((draft) => draft.files));
   const text = (edited ? entryOf(files, edited) : textFor(files, uiLanguage))?.slice(0, LIMITS.text);
-  const file = ['ko.md', 'en.md'].find((name) => text && entryOf(files, name) === text);
   const source = text?.includes('{{') ? files['lab.yaml'] : '';
   const values = useMemo(() => valuesIn(source), [source]);
   return (
     <Pane name="preview">
-      {file && <Tasks file={file} />}
       {text ? (
         <div lang={language} onClickCapture={openLinkInNewTab}>
           <Markdown text={withPictures(withTasksHidden(filled(text, values)), files)} />

@@ -18,7 +18,7 @@ export const Terminals = () => (
 );
 
 /** A tab for each machine, below the given controls. */
-export function MachineTerminals({ children }: { children: ReactNode }) {
+export function MachineTerminals({ children }: { children?: ReactNode }) {
   const { state, landmarks } = useMessages();
   const { wayOut } = useMessages(studioMessages);
   const machines = useSession((session) => session.view.machines);

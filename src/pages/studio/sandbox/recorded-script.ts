@@ -13,11 +13,3 @@ export const scenarioScript = (lines: readonly ReplayedLine[]): string =>
     .filter(({ remark }) => !remark)
     .map(textOf)
     .join('');
-
-/** An exercise does its own waiting between commands, and shows those that fail. */
-export function notebookScript(lines: readonly ReplayedLine[]): string {
-  const kept = lines.filter(({ remark }) => !remark || remark === 'differs' || remark === 'impossible');
-  const hasFault = kept.some(({ fault }) => fault);
-
-  return kept.map(({ step, wait }) => textOf({ step, wait: hasFault ? wait : 0 })).join('');
-}

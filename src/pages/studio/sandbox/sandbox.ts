@@ -27,9 +27,7 @@ import type { Language } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { builtIn, findBuiltInLab } from '../built-in';
 import type { Vocabulary } from '../editor/completion';
-import { notebookScript } from './recorded-script';
 import { type RecordedStep, Recorder } from './recorder';
-import { replay } from './replay';
 import { type Recordings, type Replays, replayPart, replayParts } from './scenario-replay';
 import { evaluate, type GoalTest, type Test, testGoals, type Value } from './tester';
 import { vocabularyOf } from './vocabulary';
@@ -142,8 +140,7 @@ export class Sandbox {
         await play(this.#lab ?? bare, start, expandRanges(steps, new Set(Object.keys(start.machines))))
       ).at(-1) as World;
       this.#start = { setup, world: start };
-      this.stopRecording();
-      await this.#engine.replace(played, 'reset');
+      await this.load(played);
       return null;
     } catch (error) {
       if (error instanceof ScriptError) return error.mistake;
@@ -152,18 +149,19 @@ export class Sandbox {
     }
   }
 
-  async recordIn(world: World): Promise<void> {
+  async load(world: World): Promise<void> {
     this.stopRecording();
     await this.#engine.replace(world, 'reset');
-    this.#recorder = new Recorder(world);
-    this.#attachRecorder();
   }
 
   /** Loads the cluster as a part of a scenario has left it so far, and records what follows. */
   async recordPart(cluster: Cluster, recordings: Recordings, part: Part): Promise<void> {
     // The lab's locks are meant for students.
     const { lab: _lab, ...world } = (await replayPart(cluster, recordings, part)).world;
-    await this.recordIn(await atRest(world));
+    const start = await atRest(world);
+    await this.load(start);
+    this.#recorder = new Recorder(start);
+    this.#attachRecorder();
   }
 
   /** Reports all recorded steps after each change, and resolves when the recording stops. */
@@ -185,11 +183,6 @@ export class Sandbox {
 
   replayParts(cluster: Cluster, recordings: Recordings): Promise<Replays> {
     return replayParts(cluster, recordings);
-  }
-
-  /** The commands that have been recorded so far, as a script. */
-  async recorded(): Promise<string> {
-    return this.#recorder ? notebookScript((await replay(this.#recorder.start, this.#recorder.steps)).lines) : '';
   }
 
   async test(expression: string): Promise<Test> {

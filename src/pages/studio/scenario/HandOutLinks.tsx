@@ -11,19 +11,20 @@ import { showErrorNotice } from '../notices';
 import styles from './ScenarioView.module.css';
 import { useStepMessages } from './use-step-messages';
 
-/** A lab that isn't proved can be tried and saved, but has no link for students. */
-export function HandOutLinks({ isProved }: { isProved: boolean }) {
+/** Without `mayHandOut`, the lab can be tried and saved, but has no link for students. */
+export function HandOutLinks({ mayHandOut, withSolutions }: { mayHandOut: boolean; withSolutions?: boolean }) {
   const t = useStepMessages();
   const studio = useMessages(studioMessages);
   const { app } = useMessages();
   const files = useDraft((draft) => draft.files);
-  const edition = useMemo(() => editionOf(files), [files]);
+  const edition = useMemo(() => (withSolutions ? files : editionOf(files)), [files, withSolutions]);
   const link = useMemo(() => edition && linkTo('', edition), [edition]);
   const [isCopied, setCopied] = useState(false);
 
   return (
-    <>
-      {isProved && edition && (
+    <div className={styles.handOut}>
+      {!edition && <p className="is-bad">{studio.linkUnreadable}</p>}
+      {mayHandOut && edition && (
         <>
           <div className={styles.actions}>
             <button
@@ -55,7 +56,7 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
             {t.tryAsStudent}
           </a>
         )}
-        {isProved && (
+        {mayHandOut && (
           <button type="button" className="button large" onClick={() => saveStudentZip().catch(showErrorNotice)}>
             {studio.asStudentZip}
           </button>
@@ -64,7 +65,7 @@ export function HandOutLinks({ isProved }: { isProved: boolean }) {
           {t.saveZip}
         </button>
       </div>
-      <p className={styles.hint}>{t.zipNote}</p>
-    </>
+      <p className={styles.hint}>{withSolutions ? studio.linkHolds : t.zipNote}</p>
+    </div>
   );
 }

@@ -108,7 +108,7 @@ function ProvedLab({ scenario, warnings }: { scenario: Scenario; warnings: reado
         {proof && <Findings proof={proof} warnings={warnings} isFinal={final !== undefined} />}
         {!final && <Waiting text={proof ? doing : t.grading} progress={progress} />}
       </div>
-      {proof && <HandOutLinks isProved={proof.holds && !triesLazyWays} />}
+      {proof && <HandOutLinks mayHandOut={proof.holds && !triesLazyWays} />}
     </Screen>
   );
 }

@@ -48,7 +48,7 @@ export function RecordStep({ part, lines }: { part: Part; lines: readonly Replay
         <>
           <RecordingNote part={part} lines={lines} loaded={loaded} />
           <div className={styles.bench}>
-            <MachineTerminals>{null}</MachineTerminals>
+            <MachineTerminals />
             <div className={styles.stage}>
               <TopologyPanel />
               {showsFaults && <Faults />}
