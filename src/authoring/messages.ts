@@ -1,18 +1,6 @@
 import { say } from '../text/mistake';
 import { type Catalog, inBoth, type Translated } from '../text/translated';
 
-const ASIDES = {
-  forbidden: { ko: '본문이 금지하는 명령이므로', en: 'since the text warns against it' },
-  conditional: { ko: '조건이 붙은 명령이므로', en: 'since the text gives it only for some cases' },
-  cleanup: { ko: '실습을 정리하는 명령이므로', en: 'since it only cleans up after the exercise' },
-  pattern: { ko: '값 대신 자리 표시자가 있는 명령이므로', en: 'since it has placeholders instead of values' },
-  elsewhere: { ko: '다른 배포판이나 이전 버전용 명령이므로', en: 'since it is for another distribution or version' },
-  inline: {
-    ko: '코드 블록이 아닌 문장이나 표 속의 명령이므로',
-    en: 'since it is in a sentence or a table, and the steps are in blocks',
-  },
-};
-
 /** What keeps an exercise, or one of its lines, from being imported. */
 export const IMPORT = {
   noCommands: () =>
@@ -198,28 +186,6 @@ export const IMPORT = {
         "if you don't intend that, correct the commands and import again",
       ],
     }),
-  aside: (aside: keyof typeof ASIDES, commands: string) =>
-    say({
-      ko: [
-        `${ASIDES[aside].ko} 실행하지도 채점하지도 않았습니다: ${commands}`,
-        '실습의 한 단계라면 본 과정의 코드 블록에 넣고 다시 가져옵니다.',
-      ],
-      en: [
-        `not played or checked, ${ASIDES[aside].en}: ${commands}`,
-        'if one is a step, put it into a code block among the others, and import again',
-      ],
-    }),
-  stray: (command: string) =>
-    say({
-      ko: [
-        `명령처럼 보이지만 실행하지 않았습니다: ${command}`,
-        '실습의 한 단계라면 다른 명령과 같은 형식으로 코드 블록에 씁니다.',
-      ],
-      en: [
-        `not played, although it looks like a command: ${command}`,
-        'if it is a step, write it in a code block like the others',
-      ],
-    }),
   untriedFailover: () =>
     say({
       ko: [
@@ -241,14 +207,6 @@ export const IMPORT = {
       ko: [`수정한 목표가 더 이상 제안되지 않습니다: ${id}`, '프런트 매터의 goals에서 지웁니다.'],
       en: [`a goal that you changed is no longer proposed: ${id}`, 'take it out of goals in the front matter'],
     }),
-  takenForOutput: (line: string) =>
-    say({
-      ko: [`이 명령 뒤의 줄은 출력으로 읽었습니다: ${line}`, '명령이라면 블록의 모든 명령 앞에 프롬프트를 씁니다.'],
-      en: [
-        `what follows this command was taken for its output: ${line}`,
-        'if it is a command, give every command in the block a prompt',
-      ],
-    }),
   frontMatter: (names: string) =>
     say({
       ko: [`프런트 매터의 다음 항목은 가져오지 않았습니다: ${names}`, '학생이 읽어야 하는 내용은 본문으로 옮깁니다.'],
@@ -267,25 +225,13 @@ export const ASSUMED = {
     ko: `본문에 필요하지만 이름이 없는 머신을 추가했습니다: ${names}`,
     en: `The text needs machines that it doesn't name: ${names}.`,
   }),
+  nodes: (names: string) => ({
+    ko: `본문에 노드 수가 없어 다음 노드가 있다고 가정했습니다: ${names}. 두 노드라면 본문에 그렇게 씁니다.`,
+    en: `The text doesn't say how many nodes there are, so these are assumed: ${names}. If there are two, say so.`,
+  }),
   addresses: (names: string) => ({
     ko: `본문에 주소가 없는 머신에는 빈 주소를 배정했습니다: ${names}`,
     en: `Free addresses were chosen for ${names}.`,
-  }),
-  value: (placeholder: string, value: string) => ({
-    ko: `${placeholder} 자리에 ${value} 값을 넣었습니다.`,
-    en: `${placeholder} was replaced with ${value}.`,
-  }),
-  localNode: (placeholder: string) => ({
-    ko: `${placeholder} 자리는 비워 두었습니다. 그 명령은 입력한 노드에 적용됩니다.`,
-    en: `${placeholder} was left out, so its command acts on the node where it is typed.`,
-  }),
-  onePartition: (disk: string) => ({
-    ko: `fdisk에서는 ${disk} 전체를 파티션 하나로 만든다고 가정합니다: n, p, 1, Enter, Enter, w`,
-    en: `fdisk is assumed to make one partition of all of ${disk}: n, p, 1, Enter, Enter, w.`,
-  }),
-  securedDatabase: () => ({
-    ko: '데이터베이스 보안 설정에서는 root의 로그인 방식을 바꾸지 않는다고 가정합니다.',
-    en: "Securing the database is assumed to leave root's login unchanged.",
   }),
   ready: (names: string) => ({
     ko: `${names}에 pcs와 Pacemaker가 설치되어 있고, pcsd가 실행 중이며, 방화벽이 클러스터 통신을 허용합니다.`,
@@ -311,12 +257,10 @@ export const progressText = ({ stage, done, of }: ImportProgress): Translated =>
 
 const en = {
   failed: 'FIXME: this failed:',
-  addedFencing: 'Added by Quorate: the guide counts on fencing.',
 };
 
 const ko: typeof en = {
   failed: 'FIXME: 실패한 명령입니다:',
-  addedFencing: '가이드가 펜싱을 전제하므로 Quorate가 추가한 단계입니다.',
 };
 
 /** The comments that an import adds to commands. */

@@ -20,8 +20,12 @@ export interface Outcome extends CommandResult {
 /** Runs one step in a copy of the world. If the machine is down or the step never ends, it fails and changes nothing. */
 export async function runStep(world: World, step: Step): Promise<Outcome> {
   const refused = (status: number, stderr: string) => ({ world, status, stdout: '', stderr });
-  if (!isDirective(step) && entryOf(world.machines, step.machine)?.power !== 'running')
-    return refused(UNREACHABLE, `${step.machine} is not running`);
+  if (!isDirective(step)) {
+    const power = entryOf(world.machines, step.machine)?.power;
+    if (!power) return refused(UNREACHABLE, `there is no machine ${step.machine}`);
+    if (power !== 'running') return refused(UNREACHABLE, `${step.machine} is not running`);
+  }
+
   const copy = new Sandbox(world).headless();
   const inputStatuses: number[] = [];
   copy.processes.onSubcommand = () => (status) => void inputStatuses.push(status);

@@ -91,12 +91,11 @@ export async function importLab(args: readonly string[]): Promise<number> {
         onProgress: (progress) => showProgress(progressText(progress)[language]),
       },
     ).finally(() => showProgress(''));
-    const { world, renamed, assumptions, problems, notes } = imported;
+    const { world, assumptions, problems, notes } = imported;
     const earlier: LabFiles = isRebuild ? { 'lab.yaml': readFileSync(join(folder, 'lab.yaml'), 'utf8') } : {};
     const files = withFormatOf(earlier, imported.files);
 
     if (world) print(t.startsIn(world));
-    if (renamed.length > 0) print(t.renamed(renamed.map(([from, to]) => `${from} → ${to}`).join(', ')));
     if (assumptions.length > 0) print([t.assumed, ...assumptions.map((each) => each[language])].join('\n  '));
     for (const problem of problems) print(`  FAIL ${problemText(problem, language)}`);
     for (const note of notes) print(`  note ${problemText(note, language)}`);

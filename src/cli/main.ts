@@ -101,7 +101,7 @@ changes lists the lasting changes of a script or result that neither the lab's t
   --student NAME   proves the lab with that student's values of its variables
   --tools NAME     course or current: the tool set of the proof or the link, unless the lab names its own
   --output FILE    the zip; default ID-student.zip. For import, the new folder; default the file's name
-  --world NAME     renames the imported exercise to that start world's machines; by default it gets its own,
+  --world NAME     plays the imported exercise on that start world's machines; by default it gets its own,
                    which FILE.yaml can describe
   --tasks          hides the imported commands that change something from students
   --link PAGE      prints a link to the page at that address, with the lab in it

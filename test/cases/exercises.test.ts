@@ -260,13 +260,13 @@ test('a command that fails on the guessed node is typed where it works', async (
   expect(files['en.md']).toContain('```sh node2\ncp /srv/a /srv/b');
 });
 
-test('a corrected description is used, and a named world renames', async () => {
+test('a corrected description is used, and a named world says which machine it lacks', async () => {
   const exercise = { file: 'a.md', text: 'web1# groupadd staff' };
   const site = { file: 'site.yaml', text: 'prepared: network\nmachines: [{name: web1, address: 10.5.5.5}]' };
   expect((await importExercise(exercise, { id: 'a', find, site })).files['lab.yaml']).toContain('10.5.5.5');
 
-  const { files, renamed } = await importExercise(exercise, { id: 'a', find, world: 'bare' });
-  expect([files['solution.sh'], renamed]).toEqual(['node1# groupadd staff\n', [['web1', 'node1']]]);
+  const { problems } = await importExercise(exercise, { id: 'a', find, world: 'bare' });
+  expect(problems[0]?.message.en).toContain('there is no machine web1');
 });
 
 test('a task is in neither the text nor the student edition, while a command that only looks stays', async () => {

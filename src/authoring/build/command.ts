@@ -44,8 +44,6 @@ export interface Command extends Placement {
   readonly input: readonly string[];
   /** Where each line of the input is, if output lies between them. */
   readonly inputLines?: number[];
-  /** Input that its output shows already. */
-  readonly answers: readonly string[];
   readonly output: readonly string[];
   readonly mayFail?: boolean;
   readonly mustFail?: boolean;

@@ -32,7 +32,6 @@ export function commandsOf({ steps, settings }: ExplicitExercise): Commands {
       needsUser: !orRoot,
       comments,
       input,
-      answers: [],
       output,
       machines: node ? machines.slice(0, 1) : machines,
       candidates: node && (machines.length > 1 ? machines : (settings.nodes ?? machines)),

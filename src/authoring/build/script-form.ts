@@ -123,10 +123,10 @@ export class ScriptWriter {
   }
 
   /** Answers what a command would ask. */
-  #unattended(command: string, { input, answers }: Command, machine?: Machine): string {
+  #unattended(command: string, { input }: Command, machine?: Machine): string {
     const given = /echo ['"]?([^\s'"]+)['"]? *\| *(?:sudo )?passwd|hacluster:([^\s'"]+)['"]? *\|/.exec(command);
     if (given && command.includes('hacluster')) this.#password = given[1] ?? given[2] ?? PASSWORD;
-    if (input.length + answers.length > 0) return withInput(command, `${[...input, ...answers].join('\n')}\n`);
+    if (input.length > 0) return withInput(command, `${input.join('\n')}\n`);
     if (ASKS_FOR_PASSWORD.test(command))
       return command.replace(ASKS_FOR_PASSWORD, (_, user) =>
         nativeCommand(

@@ -31,12 +31,6 @@ test.each<[string, string, Correction, string]>([
     block('sh a', 'ls') + block('output', 'test'),
   ],
   [
-    'commands are the text of a file',
-    block('sh a', 'A=1', 'B=2'),
-    { kind: 'reading', steps: [0, 1], reading: { file: '/etc/a b', write: 'append' } },
-    block('text a file="/etc/a b" append', 'A=1', 'B=2'),
-  ],
-  [
     'a placeholder gets its value',
     block('sh a show ask=run', 'useradd <name>'),
     { kind: 'value', placeholder: '<name>', value: 'kim' },

@@ -5,6 +5,9 @@ import type { Fields } from '../lab-yaml';
 /** The explicit Markdown's name among a lab's files. */
 export const EXERCISE_FILE = 'exercise.md';
 
+/** The course's clusters that differ only in their number of nodes. */
+export const PRACTICE_WORLDS = { pair: 'after-practice-pair', trio: 'after-practice-trio' } as const;
+
 /** In the setting `broken`, it stands for the cluster's failover. */
 export const FAILOVER = 'failover';
 

@@ -1,7 +1,7 @@
 /** Finds what the reader is to write, once a command has opened an editor. */
 import type { Edit, Part } from '../build/command';
-import { commentedText, fileToWrite, settingsIn } from './described-edits';
-import { type Entry, editorEntry, OUTPUT } from './entries';
+import { commentedText } from './described-edits';
+import { type Entry, OUTPUT } from './entries';
 
 export interface ShownEdit extends Edit {
   /** The author's lines, with their ellipses and remarks. */
@@ -17,7 +17,6 @@ const ANNOTATIONS = /^\s*\d+:?\s+(?=[\w.-]+ ?=)|(?<=^[\s\d:]*[\w.-]+ ?= ?(?:"[^"
 /** "a=1 -> 2" and "a=1 -> a=2" */
 const OLD_VALUE = /^(\s*([\w.-]+) ?= ?)\S+ +(?:-+>|=+>|→) +(?:\2 ?= ?)?(?=[!-~]+\s*$)/;
 const CHANGED_TO = /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
-const ONLY_OFFERED = /\b(if|can|could|may|not|never|optional\w*|default|already)\b|수 있|경우|려면|마세요|않|이미/i;
 
 export const proseOf = (stretch?: Stretch): string =>
   stretch?.[0].kind === 'prose' ? stretch[0].lines.join('\n') : '';
@@ -46,17 +45,9 @@ export function shownEdit(path: string, shown: readonly string[]): ShownEdit {
   return { path, lines, shown, isExcerpt: shown.some((line) => /\.{3}|…|snip|[생중]략/.test(line)) };
 }
 
-/** Sentences are trusted only for settings that the file has, and their quotes only around several words. */
-const describedEdit = (path: string, shown: readonly string[]): ShownEdit => ({
-  path,
-  lines: shown.map((setting) => setting.replace(/=(["'])(\S*)\1$/, '=$2')),
-  shown,
-  write: 'settings',
-});
-
 /** `entry` opens `path`, and is in the stretch at `at`. */
 export function editOf(path: string, entry: Entry, stretches: readonly Stretch[], at: number): ShownEdit | undefined {
-  if (hasText(entry.output)) return (entry.isInstruction ? describedEdit : shownEdit)(path, entry.output);
+  if (hasText(entry.output)) return shownEdit(path, entry.output);
 
   const following = stretches[at]?.[1].at(-1) === entry ? stretches.slice(at + 1, at + 5) : [];
   const next = stretches.flatMap(([, entries]) => entries).find(({ line }) => line > entry.line);
@@ -64,27 +55,5 @@ export function editOf(path: string, entry: Entry, stretches: readonly Stretch[]
   const lines = [commentedText(entry.output), blockIn(following)?.lines ?? [], isShownNext ? next.output : []].find(
     hasText,
   );
-  if (lines) return shownEdit(path, lines);
-
-  const descriptions = [
-    [...entry.comments, entry.command, ...entry.output].join('\n'),
-    proseOf(following[0]).split(/^#/m)[0] ?? '',
-    proseOf(stretches[at - 1])
-      .trim()
-      .split('\n\n')
-      .at(-1) ?? '',
-  ];
-  const settings = descriptions.map(settingsIn).find(hasText);
-  return settings && describedEdit(path, settings);
-}
-
-/** The edits that only a sentence gives. `code` is the text of all blocks and inline commands. */
-export function editsInProse({ lines, line }: Part, code: string): Entry[] {
-  return lines.flatMap((words, at) => {
-    const path = fileToWrite(words);
-    if (!path || code.includes(path) || ONLY_OFFERED.test(words)) return [];
-
-    const settings = settingsIn(words).filter((setting) => !code.includes(setting.replace(/=.*/, '')));
-    return settings.length > 0 ? { ...editorEntry(path, line + at), output: settings, isInstruction: true } : [];
-  });
+  return lines && shownEdit(path, lines);
 }

@@ -1,16 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { entriesByPart, passagesOf } from './exercise';
+import { passagesOf } from './exercise';
 import { commandTest } from './known-commands';
-import { renamingFor } from './renaming';
 
 const isCommand = await commandTest();
 const NODES = ['node1', 'node2', 'node3'];
 
-const renamed = (text: string) => renamingFor(text, [...entriesByPart(text, isCommand).values()].flat());
-
-function typed(written: string): string[] {
-  const { text, machines } = renamed(written);
-  return passagesOf(text, isCommand, { machines, nodes: NODES })
+function typed(text: string): string[] {
+  return passagesOf(text, isCommand, { machines: new Map(NODES.map((name) => [name, name])), nodes: NODES })
     .flatMap(({ commands }) => commands)
     .map(({ machines, command, input }) => `${machines.join()}# ${[command, ...input].join(' ⏎ ')}`);
 }
@@ -28,7 +24,7 @@ describe('prompts', () => {
     ['node2-3# uptime', 'node2,node3'],
     ['node{1..2}# uptime', 'node1,node2'],
     ['[ALL]# uptime', 'node1,node2,node3'],
-    ['[root@pcmk-2 ~]# uptime', 'node2'],
+    ['[root@node2 ~]# uptime', 'node2'],
     ['$ uptime', 'node1'],
     ['# uptime', 'node1'],
   ])('%s is typed on %s, in a block and in a transcript', (line, machines) => {
@@ -130,7 +126,7 @@ it.each([
 });
 
 it('repeats all that was done since the reader was sent to one machine', () => {
-  const text = `${block('sh', 'id')}Log in to nodea.\n${block('sh', 'sync')}Then:\n${block('sh', 'date')}Repeat on the other nodes.`;
+  const text = `${block('sh', 'id')}Log in to node1.\n${block('sh', 'sync')}Then:\n${block('sh', 'date')}Repeat on the other nodes.`;
   expect(typed(text)).toEqual(['node1# id', 'node1,node2,node3# sync', 'node1,node2,node3# date']);
 });
 
@@ -141,38 +137,4 @@ it('follows ssh where the prompts name no host', () => {
     'node2# exit',
     'node1# date',
   ]);
-});
-
-describe('renaming', () => {
-  it.each([
-    ['$ pcs constraint location ip prefers pcmk-2=50', '$ pcs constraint location ip prefers node2=50'],
-    ['alpha# pcs resource move web beta', 'node1# pcs resource move web node2'],
-    [
-      "$ pcs stonith create f fence_xvm pcmk_host_map='z1.example.com:a;z2.example.com:b'",
-      "$ pcs stonith create f fence_xvm pcmk_host_map='node1.example.com:a;node2.example.com:b'",
-    ],
-    ['The cluster (alpha, bravo, charlie).\n\nalpha# sync', 'The cluster (node1, node2, node3).\n\nnode1# sync'],
-    ['The nodes are `red` and `white`.\n\nred# sync', 'The nodes are `node1` and `node2`.\n\nnode1# sync'],
-    [
-      'Log in (alpha, admin) to alpha and look.\n\nalpha# sync',
-      'Log in (node1, admin) to node1 and look.\n\nnode1# sync',
-    ],
-    ['Use serverb, not servera.\n\n$ sync', 'Use node2, not node1.\n\n$ sync'],
-  ])('finds the hosts in %j', (text, expected) => {
-    expect(renamed(text).text).toBe(expected);
-  });
-
-  it('gives hosts and addresses those of the simulated machines, in commands and in prose', () => {
-    const text = `alpha is 10.1.1.5.\nbeta is 10.1.1.6.\n${block('', 'beta# pcs cluster setup c alpha.lan beta.lan', 'beta# pcs resource create a IPaddr2 ip=10.1.1.110')}`;
-    expect(renamed(text).text).toBe(
-      `node1 is 192.168.90.110.\nnode2 is 192.168.90.120.\n${block('', 'node2# pcs cluster setup c node1.example.com node2.example.com', 'node2# pcs resource create a IPaddr2 ip=192.168.90.200')}`,
-    );
-  });
-
-  it('leaves a word alone that is also the name of a host', () => {
-    expect(typed('target# systemctl start target\ntarget# targetcli ls')).toEqual([
-      'node4# systemctl start target',
-      'node4# targetcli ls',
-    ]);
-  });
 });

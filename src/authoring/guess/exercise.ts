@@ -4,15 +4,13 @@ import { readWords } from '../explicit/words';
 import { type Aside, blockAside, commandAside, commentAside, isNeededHere, isWarning, sectionAside } from './asides';
 import type { Cast } from './cast';
 import { isInputFor } from './dialogues';
-import { editOf, editsInProse, isFileText, proseOf, type ShownEdit, shownEdit } from './edits';
+import { editOf, isFileText, proseOf, type ShownEdit, shownEdit } from './edits';
 import { type Entry, editorEntry, entriesOf, inlineEntries } from './entries';
-import { captionOf, fileOf, fileShownBy, isWrittenNotTyped } from './file-texts';
-import { withOwnNames } from './further-machines';
+import { captionOf, fileOf, isWrittenNotTyped } from './file-texts';
 import type { IsCommand } from './known-commands';
 import { otherSystemTest } from './other-systems';
 import { partsOf } from './parts';
 import { Placer } from './places';
-import { withoutRepetitions } from './repetitions';
 import { StatedSteps } from './stated';
 
 /** An entry with its machines. */
@@ -26,10 +24,6 @@ export interface Command extends Entry, Placement {
 export interface Passage {
   readonly part: Part;
   readonly commands: readonly Command[];
-  /** The commands that the block only shows again, with their prompts or output. */
-  readonly repeated?: readonly Command[];
-  /** It has no others. */
-  readonly isHidden?: boolean;
 }
 
 const HEADING = /^#{1,6} /;
@@ -98,14 +92,12 @@ function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[
   const typed = inBlocks.flat().filter(({ aside }) => !aside);
   // A sentence often names the command that a block spells out.
   const isNew = ({ command }: Entry) => !typed.some((entry) => entry.command.includes(command));
-  const code = parts.flatMap(({ kind, lines }) => (kind === 'code' ? lines : [])).join('\n');
   const inProse = (part: Part) => {
     const offsets = stated.markedIn(part);
     const inline = inlineEntries(part, isCommand)
       .filter((entry) => !offsets.includes(entry.span?.from ?? -1) && (isNew(entry) || entry.isInstruction))
       .map((entry): Entry => (isNew(entry) ? entry : { ...entry, aside: 'inline' }));
-    const edits = editsInProse(part, code + inline.map(({ command }) => command).join('\n'));
-    const guessed = [...inline, ...edits].flatMap((entry) => marked([entry], typed.length > 0 ? 'inline' : undefined));
+    const guessed = inline.flatMap((entry) => marked([entry], typed.length > 0 ? 'inline' : undefined));
     return [...stated.entriesIn(part), ...guessed].sort((one, other) => one.line - other.line);
   };
   return parts.map((part, at) => [part, part.kind === 'code' ? (inBlocks[at] ?? []) : inProse(part)]);
@@ -148,7 +140,7 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
       return { ...command, machines, file: file && { ...file, shown: file.lines } };
     }
 
-    const path = editedFile(entry.command) ?? fileShownBy(entry, proseAt(at - 1), typed);
+    const path = editedFile(entry.command);
     if (path === undefined) return command;
 
     const file = editOf(path, entry, found, at);
@@ -156,7 +148,7 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
     return { ...command, file, mayFail: false };
   };
 
-  const passages = found.map(([part, entries], at): Passage => {
+  return found.map(([part, entries], at): Passage => {
     if (part.kind === 'prose') {
       const placed = inlineCommands(part, entries, placer);
       return { part, commands: placed.map((command, index) => withEdit(command, entries[index] as Entry, at)) };
@@ -187,7 +179,6 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
       if (path) return { ...entry, ...placement, file: shownEdit(path, part.lines) };
       return withEdit({ ...entry, ...placement, mayFail }, entry, at);
     });
-    return { part, commands: commands.flatMap((command) => withOwnNames(command, text)) };
+    return { part, commands };
   });
-  return withoutRepetitions(passages);
 }

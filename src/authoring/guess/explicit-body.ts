@@ -6,12 +6,10 @@ import { withoutMarks } from '../explicit/marks';
 import type { StepContent } from '../explicit/model';
 import { printSteps } from '../explicit/print';
 import { readWords } from '../explicit/words';
-import { OUTPUT } from './entries';
-import { asidesIn } from './exercise';
-import type { IsCommand } from './known-commands';
+import { type Entry, OUTPUT } from './entries';
 import { markedProse } from './marked-prose';
 import { omissionsIn } from './omissions';
-import type { Staging } from './reading';
+import type { Document, Staging } from './reading';
 import { StatedSteps } from './stated';
 import { StepGuesser } from './steps';
 import { strayLines } from './stray-lines';
@@ -43,13 +41,13 @@ function withVisibilityOf({ info }: Part, step: StepContent): StepContent {
   return { ...step, reading: { ...step.reading, isTask, isHidden } };
 }
 
-export function explicitBody({ text, passages, cast }: Staging, isCommand: IsCommand, isFirstReading: boolean): Line[] {
+export function explicitBody(document: Document, { passages, cast }: Staging, asides: readonly Entry[]): Line[] {
+  const { text } = document.source;
+  const isFirstReading = !document.matter.settings.version;
   const lines = text.split('\n');
   const stated = new StatedSteps(text);
-  const asides = asidesIn(text, isCommand);
-  const strays = isFirstReading ? strayLines(passages, asides, isCommand) : [];
-  const steps = passages.flatMap(({ commands }) => commands);
-  const omissions = omissionsIn(passages, steps, []);
+  const strays = isFirstReading ? strayLines(passages, asides, document.isCommand) : [];
+  const omissions = omissionsIn(passages, []);
   const guesser = new StepGuesser(
     passages,
     cast,

@@ -1,18 +1,15 @@
 /** Finds the blocks that show what the reader writes into a file. */
 
-import type { Part } from '../build/command';
-import { editedFile } from '../build/command';
+import { editedFile, type Part } from '../build/command';
 import { fileToWrite, PATH, WRITES } from './described-edits';
 import { type Entry, OUTPUT } from './entries';
 import type { IsCommand } from './known-commands';
 import { isBareCommand, isFileLine } from './line-kinds';
 
-/** No command fills these, so an author who shows one has written it by hand. */
-const HANDWRITTEN = /^\/etc\/(exports|drbd\.d\/.*\.res|httpd\/conf\.d\/.*status.*|iscsi\/initiatorname\.iscsi)$/;
 const CAPTION = new RegExp(String.raw`^(?:# ?(?:[Ff]ile: )?|\w*(?::| title="))(${PATH})(?:"|$| \(| on )`);
 
 /** The file that the last paragraph of some prose tells the reader to write. */
-function fileNamedIn(prose: string, block?: Part): string | undefined {
+function fileNamedIn(prose: string, block: Part): string | undefined {
   const paragraph =
     prose
       .trim()
@@ -20,7 +17,7 @@ function fileNamedIn(prose: string, block?: Part): string | undefined {
       .at(-1) ?? '';
   if (!WRITES.test(paragraph)) return undefined;
 
-  const isHostsFile = /\bhosts\b/.test(paragraph) && block?.lines.some((line) => /^\s*\d+(\.\d+){3}\s/.test(line));
+  const isHostsFile = /\bhosts\b/.test(paragraph) && block.lines.some((line) => /^\s*\d+(\.\d+){3}\s/.test(line));
   return isHostsFile ? '/etc/hosts' : fileToWrite(paragraph);
 }
 
@@ -37,18 +34,6 @@ export const fileOf = (block: Part, prose: string): string | undefined =>
   (CAPTION.exec(block.info) ?? CAPTION.exec(block.lines[0] ?? ''))?.[1] ??
   fileNamedIn(prose, block) ??
   fileToWrite(captionOf(block).join(' '));
-
-/** The file that the reader is told to write, if the author only shows it with `cat`. */
-export function fileShownBy(entry: Entry, prose: string, all: readonly Entry[]): string | undefined {
-  const path = /^(?:sudo )?cat (\/(?:etc|var\/www)\/\S+)$/.exec(entry.command)?.[1];
-  if (path === undefined || !entry.output.some(Boolean)) return undefined;
-  if (path !== fileNamedIn(prose) && !HANDWRITTEN.test(path)) return undefined;
-
-  const isWritten = all.some(
-    ({ command, line }) => line < entry.line && command !== entry.command && command.includes(path),
-  );
-  return isWritten || path.endsWith('corosync.conf') ? undefined : path;
-}
 
 /** Whether a block that reads like `entries` is a file's text all the same. `previous` is the last command before it. */
 export function isWrittenNotTyped(

@@ -1,6 +1,6 @@
 /** Reads "do the same on node2". */
 
-import type { Edit, Part } from '../build/command';
+import type { Part } from '../build/command';
 import type { Cast } from './cast';
 import { ALSO, directionIn } from './directions';
 import type { Entry } from './entries';
@@ -79,27 +79,4 @@ export function furtherMachines(
     if (stated || sentence || NEW_STEP.test(prose)) visit = stated?.machines.length === 1 ? [] : undefined;
   }
   return further;
-}
-
-/** A reader who repeats a step gives each initiator its own name, if the text has one for it. */
-export function withOwnNames<Placed extends Entry & { readonly machines: readonly string[]; readonly file?: Edit }>(
-  placed: Placed,
-  text: string,
-): Placed[] {
-  const [first = ''] = placed.machines;
-  const { command, file, output } = placed;
-  const name = /InitiatorName=([\w.:-]+)/.exec(file?.lines.join('\n') ?? command)?.[1];
-  if (!name?.includes(first) || !placed.machines.every((each) => text.includes(name.replace(first, each))))
-    return [placed];
-
-  return placed.machines.map((each) => {
-    const own = (line: string) => line.replace(first, each);
-    return {
-      ...placed,
-      machines: [each],
-      command: own(command),
-      output: output.map(own),
-      file: file && { ...file, lines: file.lines.map(own) },
-    };
-  });
 }

@@ -7,7 +7,7 @@ import { siteOf } from '../build/start';
 import { titleOf, titleOfFile } from '../build/title';
 import { fencedAt } from '../explicit/fences';
 import { frontMatterOf, withSettings, withTitle } from '../explicit/front-matter';
-import { EXERCISE_FILE, type ExerciseStep, FAILOVER, type Settings } from '../explicit/model';
+import { EXERCISE_FILE, type ExerciseStep, type Settings } from '../explicit/model';
 import { readExplicit } from '../explicit/read';
 import { readWords, wordsOf } from '../explicit/words';
 import { IMPORT } from '../messages';
@@ -15,42 +15,37 @@ import { captures } from '../patterns';
 import { inCourseWorld } from './course-worlds';
 import { asidesIn } from './exercise';
 import { explicitBody } from './explicit-body';
-import { saysFailoverFails } from './failing-failover';
 import { isUpToDate, statedStart, withGuesses } from './guessed-settings';
+import { type Omission, omissionsIn } from './omissions';
 import { checkCount, type Document, onOwnSite, type Staging } from './reading';
-import { stagedGuide } from './staged-guide';
 import { namesNoMachine } from './stated';
 
 export interface Guessed {
   readonly markdown: string;
   /** The line of the text that a line of `markdown` comes from. */
   readonly originOf: (line: number) => number;
-  /** In a named world: the author's names and addresses, and what they became. */
-  readonly renamed: readonly (readonly [from: string, to: string])[];
+  /** At the lines of the text. */
+  readonly omissions: readonly Omission[];
   /** What the text takes for granted, and the start supplies. */
   readonly assumptions: readonly Translated[];
 }
 
 export interface GuessOptions {
-  /** One of the course's start worlds, to whose machines the exercise is renamed. */
+  /** One of the course's start worlds. */
   readonly world?: string;
   /** The machines, instead of those that are inferred or stated. */
   readonly topology?: TopologyFile;
   /** Hides every command that changes something from students. */
   readonly asTasks?: boolean;
-  /** It won't be graded, so its placeholders, dialogues and fencing are filled in. */
+  /** It won't be graded, so nothing in it needs confirming. */
   readonly isGuide?: boolean;
   /** The name that the text's file had. It is the title of a text without one. */
   readonly formerName?: string;
 }
 
-function givenSettings({ matter, source }: Document, { world, topology, asTasks, isGuide }: GuessOptions): Settings {
-  const { settings } = matter;
-  const isMeantToFail = !settings.version && saysFailoverFails(source.prose);
-
+function givenSettings({ matter }: Document, { world, topology, asTasks, isGuide }: GuessOptions): Settings {
   return {
-    ...(isMeantToFail && { broken: [FAILOVER] }),
-    ...settings,
+    ...matter.settings,
     ...(world !== undefined && { world, site: undefined }),
     ...(topology && { site: topology, world: undefined }),
     ...(isGuide && { world: undefined }),
@@ -71,12 +66,10 @@ function misspeltFences({ file, source, matter }: Document): Problem[] {
 }
 
 async function staged(document: Document, settings: Settings, isGuide = false): Promise<Staging> {
-  const topology = siteOf(statedStart(settings));
-  if (settings.world !== undefined && !topology) return inCourseWorld(document);
-
-  return isGuide && !settings.version
-    ? stagedGuide(document, topology)
-    : onOwnSite(document, { topology, isGraded: !isGuide });
+  const stated = statedStart(settings);
+  const topology = siteOf(stated);
+  if (settings.world !== undefined && !topology) return inCourseWorld(document, settings.world, stated.nodes);
+  return onOwnSite(document, { topology, isGraded: !isGuide });
 }
 
 const statementOf = (steps: readonly ExerciseStep[]) =>
@@ -92,11 +85,11 @@ export async function guessExercise(document: Document, options: GuessOptions = 
   checkCount(file, asides.length);
 
   const given = givenSettings(document, options);
-  if (source.entries.length === 0 && !given.version && asides.length === 0)
+  if (source.entries.length === 0 && !given.version && asides.length === 0 && !options.isGuide)
     throw new LabError([problemIn(file, IMPORT.noCommands())]);
 
   const staging = await staged(document, given, options.isGuide);
-  const body = explicitBody(staging, isCommand, !given.version).slice(matter.head.split('\n').length - 1);
+  const body = explicitBody(document, staging, asides).slice(matter.head.split('\n').length - 1);
   const text =
     matter.head +
     body
@@ -125,7 +118,7 @@ export async function guessExercise(document: Document, options: GuessOptions = 
   return {
     markdown,
     originOf: (line) => body[line - firstLine]?.origin ?? 1,
-    renamed: staging.renamed ?? [],
+    omissions: omissionsIn(staging.passages, asides),
     assumptions: settings.before === before ? staging.assumptions : remarks,
   };
 }

@@ -88,12 +88,6 @@ describe('the steps', () => {
       'a2# pcs status',
     ]);
   });
-
-  it('are typed once if a transcript repeats them, and twice if the text does', async () => {
-    const twice = (between: string) => stepsIn(block('useradd kim') + between + block('[root@a1 ~]# useradd kim'));
-    expect(await twice('It looks like this:')).toHaveLength(1);
-    expect(await twice('Try it again:')).toHaveLength(2);
-  });
 });
 
 it('supplies a package only where the text does not install it', async () => {
@@ -131,28 +125,11 @@ it.each([
   expect(await stepsIn(block(`a1# ${written}`))).toEqual([`a1# ${command}`]);
 });
 
-it('fills in the placeholders that the machines have values for, and says so', async () => {
-  const text = `---\ntitle: A\n---\noak (10.1.0.5), elm (10.1.0.6)${block(
-    'pcs cluster setup <cluster_name> <node1> <node2-hostname>',
-    'pcs resource create ip IPaddr2 ip=<your-virtual-ip> cidr_netmask=<netmask>',
-    'pcs cluster node remove <node>',
-    'pcs node standby <active-node>',
-  )}`;
-
-  expect(await stepsIn(text)).toEqual([
-    'oak# pcs cluster setup mycluster oak elm',
-    'oak# pcs resource create ip IPaddr2 ip=10.1.0.7 cidr_netmask=24',
-    'oak# pcs node standby',
-  ]);
-  expect((await readGuide(text)).assumptions.map(({ en }) => en)).toContain('<node1> was replaced with oak.');
-});
-
 it.each([
   [block('mysql -u root', 'CREATE DATABASE a;', 'exit'), 'CREATE DATABASE a;|exit'],
   [`${block('mysql -u root')}~~~sql\nCREATE DATABASE a;\n~~~`, 'CREATE DATABASE a;'],
   [block('# parted /dev/sdb', '(parted) mklabel gpt', '(parted) quit'), 'mklabel gpt|quit'],
-  [block('fdisk /dev/sdb', 'n', 'w'), 'n|p|1|||w'],
 ])('the dialogue of %j gets %j', async (text, lines) => {
   const { steps } = await readGuide(text + block('pvcreate /dev/sdb1'));
-  expect(steps.map(({ input, answers }) => [...input, ...answers].join('|'))).toEqual([lines, '']);
+  expect(steps.map(({ input }) => input.join('|'))).toEqual([lines, '']);
 });

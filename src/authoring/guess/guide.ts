@@ -11,13 +11,9 @@ import { readExplicit } from '../explicit/read';
 import { IMPORT } from '../messages';
 import { triesFailover } from '../proposals/failover-effects';
 import { hostsOf } from '../site/machines';
-import { asidesIn } from './exercise';
 import { guessExercise } from './guess';
-import { asideNotes, outputNotes, strayNotes } from './notes';
-import { type Omission, omissionsIn } from './omissions';
-import { type Document, readDocument } from './reading';
-import { stagedGuide } from './staged-guide';
-import { isStated } from './stated';
+import type { Omission } from './omissions';
+import { readDocument } from './reading';
 
 /** A pasted guide or hosts file. */
 export interface Guide {
@@ -30,7 +26,7 @@ export interface Guide {
   readonly markdown: string;
   /** A hosts file has none. */
   readonly steps: readonly Command[];
-  /** The commands that the text only mentions, and the lines that were taken for output. */
+  /** What the text only shows, and may mean as a step. */
   readonly unplayed: readonly Problem[];
   readonly omissions: readonly Omission[];
   /** What a reader answers when asked for the password of hacluster. */
@@ -51,10 +47,14 @@ function failoverNotes(file: string, steps: readonly Command[]): Problem[] {
   return [problemIn(file, IMPORT.untriedFailover(), steps.at(-1)?.line)];
 }
 
-/** A text that states any of its steps is made explicit as a whole, and only that is read. */
-async function explicitGuide(document: Document, topology?: TopologyFile): Promise<Guide> {
-  const { file } = document;
-  const { markdown, assumptions, originOf } = await guessExercise(document, { topology, isGuide: true });
+/** Reads a text without playing it. Throws LabError if it has neither machines nor commands, or exceeds a limit. */
+export async function readGuide(text: string, { file = 'guide', topology }: Options = {}): Promise<Guide> {
+  const document = await readDocument({ file, text });
+  const { source, matter } = document;
+  if (source.entries.length === 0 && hostsOf(source).length === 0 && !matter.settings.site)
+    throw new LabError([problemIn(file, IMPORT.noMachines())]);
+
+  const { markdown, assumptions, omissions, originOf } = await guessExercise(document, { topology, isGuide: true });
   const traced = <Item extends { readonly line: number }>(item: Item) => ({ ...item, line: originOf(item.line) });
 
   const exercise = readExplicit(markdown, file);
@@ -64,7 +64,10 @@ async function explicitGuide(document: Document, topology?: TopologyFile): Promi
   const commands = commandsOf(exercise);
   const passages = passagesOf(exercise, commands);
   const title = exercise.title ?? titleOf(passages);
-  const steps = [...commands.values()].map(traced);
+  const steps = [...commands.values()].map((command) => ({
+    ...traced(command),
+    inputLines: source.entries.find(({ line }) => line === originOf(command.line))?.inputLines,
+  }));
   const shown = exercise.steps.filter(({ reading }) => reading.action === 'show');
 
   return {
@@ -76,39 +79,6 @@ async function explicitGuide(document: Document, topology?: TopologyFile): Promi
     markdown: labText(passages, { title }),
     steps,
     unplayed: [...openQuestions({ ...exercise, steps: shown }, file).map(traced), ...failoverNotes(file, steps)],
-    omissions: [],
-  };
-}
-
-/** Reads a text without playing it. Throws LabError if it has neither machines nor commands, or exceeds a limit. */
-export async function readGuide(written: string, { file = 'guide', topology: given }: Options = {}): Promise<Guide> {
-  const document = await readDocument({ file, text: written });
-  const { source, matter, isCommand } = document;
-  if (Object.keys(matter.settings).length > 0 || readExplicit(source.text).cells.some(isStated))
-    return explicitGuide(document, given);
-
-  if (source.entries.length === 0 && hostsOf(source).length === 0)
-    throw new LabError([problemIn(file, IMPORT.noMachines())]);
-
-  const { text, passages, topology, before, assumptions, password } = await stagedGuide(document, given);
-  const steps = passages.flatMap((passage) => passage.commands);
-  const asides = asidesIn(text, isCommand);
-  const title = steps.length > 0 ? (matter.title ?? titleOf(passages)) : undefined;
-
-  return {
-    topology,
-    before,
-    assumptions,
-    password,
-    title,
-    markdown: labText(passages, { title }),
-    steps,
-    unplayed: [
-      ...asideNotes(file, asides),
-      ...strayNotes(file, passages, asides, isCommand),
-      ...outputNotes(file, steps),
-      ...failoverNotes(file, steps),
-    ],
-    omissions: omissionsIn(passages, steps, asides),
+    omissions,
   };
 }

@@ -30,16 +30,15 @@ function unreadEdits({ part, commands }: Passage, steps: readonly Command[]): Om
   });
 }
 
-export const omissionsIn = (
-  passages: readonly Passage[],
-  steps: readonly Command[],
-  asides: readonly Entry[],
-): Omission[] => [
-  ...passages.flatMap((passage) => unreadEdits(passage, steps)),
-  ...steps
-    .filter(({ command, answers }) => partitionedDisk(command) && answers.length === 0)
-    .map(({ line, command }) => ({ line, what: `the answers to ${command}` })),
-  ...asides
-    .filter(({ aside }) => aside === 'pattern')
-    .map(({ line, command }) => ({ line, what: `a command with placeholders: ${command.split('\n', 1)[0]}` })),
-];
+export function omissionsIn(passages: readonly Passage[], asides: readonly Entry[]): Omission[] {
+  const steps = passages.flatMap(({ commands }) => commands);
+  return [
+    ...passages.flatMap((passage) => unreadEdits(passage, steps)),
+    ...steps
+      .filter(({ command, answers }) => partitionedDisk(command) && answers.length === 0)
+      .map(({ line, command }) => ({ line, what: `the answers to ${command}` })),
+    ...asides
+      .filter(({ aside }) => aside === 'pattern')
+      .map(({ line, command }) => ({ line, what: `a command with placeholders: ${command.split('\n', 1)[0]}` })),
+  ];
+}

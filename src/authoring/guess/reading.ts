@@ -15,7 +15,6 @@ import { procedureOf } from '../site/procedure';
 import { castOf, type Roster, rosterOf } from '../site/roles';
 import { type Source, sourceOf } from '../site/source';
 import { topologyOf } from '../site/topology';
-import { withAddedFencing } from './added-fencing';
 import type { Cast } from './cast';
 import { entriesByPart, type Passage, passagesOf } from './exercise';
 import { commandTest, type IsCommand } from './known-commands';
@@ -37,11 +36,8 @@ export interface Document {
 
 /** An exercise on particular machines. */
 export interface Staging {
-  /** The text that `passages` are of. */
-  readonly text: string;
   readonly cast: Cast;
   readonly topology?: TopologyFile;
-  readonly renamed?: readonly (readonly [from: string, to: string])[];
   readonly passages: readonly Passage[];
   readonly nodes: readonly string[];
   /** The machines whose names are in neither the text nor its front matter. */
@@ -77,8 +73,8 @@ export function checkCount(file: string, commands: number): void {
 }
 
 /** Throws LabError if there are too many commands. */
-export function passagesFor({ file, source, isCommand }: Document, cast: Cast, text = source.text): Passage[] {
-  const passages = passagesOf(text, isCommand, cast);
+export function passagesFor({ file, source, isCommand }: Document, cast: Cast): Passage[] {
+  const passages = passagesOf(source.text, isCommand, cast);
   checkCount(file, passages.flatMap(({ commands }) => commands.flatMap(({ machines }) => machines)).length);
   return passages;
 }
@@ -135,10 +131,7 @@ interface SiteOptions {
 }
 
 /** Stages an exercise on its author's machines. */
-export async function onOwnSite(
-  document: Document,
-  options: SiteOptions,
-): Promise<Staging & { topology: TopologyFile }> {
+export async function onOwnSite(document: Document, options: SiteOptions): Promise<Staging> {
   const { source, language } = document;
   const roster = options.topology
     ? rosterOn(planSite(options.topology), source)
@@ -158,7 +151,6 @@ export async function onOwnSite(
   const topology = options.topology ?? topologyOf(procedure, roster, writesHosts);
   const site = planSite(topology);
   const prerequisites = await prerequisitesOf({ ...procedure, site });
-  const fenced = options.isGraded ? undefined : withAddedFencing(passages, { ...procedure, site }, language);
 
   const namesOf = (hosts: readonly { name: string }[]) => hosts.map(({ name }) => name).join(', ');
   const unnamed = namesOf(roster.guests.filter(({ isAssumed }) => isAssumed));
@@ -169,13 +161,11 @@ export async function onOwnSite(
     ...(unaddressed ? [ASSUMED.addresses(unaddressed)] : []),
     ...(ready ? [ASSUMED.ready(ready)] : []),
     ...prerequisites.map(({ text }) => text),
-    ...(fenced?.assumptions ?? []),
   ];
   const password = givenPassword(source) ?? site.password;
   return {
-    text: source.text,
     cast,
-    passages: fenced?.passages ?? passages,
+    passages,
     nodes: cast.nodes,
     invented: inventedNames(document, roster),
     topology,

@@ -16,7 +16,7 @@ const CAPTIONED = /^(bash|shell|console) [a-z]+$|^sh (copy|showLineNumbers)$/i;
 /** Nor is it in "sh Terminal" or "bash setup.sh". */
 export const namesNoMachine = (machines: readonly string[]): boolean => machines.some((name) => /[A-Z.]/.test(name));
 
-export function isStated({ kind, lines, steps }: Cell): boolean {
+function isStated({ kind, lines, steps }: Cell): boolean {
   if (kind === 'prose' || steps.length === 0) return steps.length > 0;
 
   const hasPrompts = steps.some((step) => isCommandStep(step) && step.reading.action !== 'show' && promptOf(step.text));

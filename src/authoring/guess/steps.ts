@@ -1,7 +1,6 @@
 /** Turns what the guessers have found into steps, and marks the guesses that the text's structure leaves open. */
 
-import type { Role } from '../build/command';
-import { editedFile, type Part } from '../build/command';
+import type { Part, Role } from '../build/command';
 import { unevenPreparations } from '../build/notes';
 import { accountOpenedBy } from '../build/script-form';
 import { DOUBTS, type Reading, type StepContent } from '../explicit/model';
@@ -82,8 +81,7 @@ export class StepGuesser {
     const reading = this.#readingOf(command, part);
     if (!file) return [contentOf(command, reading)];
 
-    const isEditor = editedFile(command.command) !== undefined;
-    const opening = contentOf(command, { ...reading, action: isEditor ? 'run' : 'show', doubts: [] });
+    const opening = contentOf(command, { ...reading, action: 'run', doubts: [] });
     if (this.#blockWithTextOf(command)) return [opening];
 
     const isShown = part.kind === 'code' && isSameText(output, file.lines);
@@ -92,7 +90,7 @@ export class StepGuesser {
   }
 
   /** `lead` is the paragraph before the block. */
-  block({ part, commands, repeated = [] }: Passage, asides: readonly Entry[], lead: string): StepContent[] {
+  block({ part, commands }: Passage, asides: readonly Entry[], lead: string): StepContent[] {
     const shown = newStep(part.lines.join('\n'), this.shown(part.line, lead), languageOf(part));
     const { stated } = readWords(part.info);
     const text = {
@@ -110,7 +108,7 @@ export class StepGuesser {
       return exact ? [writing(exact, false)] : [certain, ...commands.map((command) => writing(command, true))];
     }
 
-    if (commands.length + asides.length + repeated.length === 0) {
+    if (commands.length + asides.length === 0) {
       if (stated.file?.startsWith('/'))
         return [{ ...shown, reading: { ...shown.reading, action: 'run', doubts: ['machine'], ...stated } }];
 
@@ -121,11 +119,8 @@ export class StepGuesser {
       return [{ ...text, reading: { ...text.reading, file: lead.match(PATH)?.at(-1) } }];
     }
 
-    const again = (command: Command) =>
-      contentOf(command, { action: 'show', machines: command.machines, isHidden: true, doubts: ['run'] });
     const found = [
       ...commands.map((command) => ({ line: command.line, steps: this.played(command, part) })),
-      ...repeated.map((command) => ({ line: command.line, steps: [again(command)] })),
       ...asides.map((entry) => ({ line: entry.line, steps: [this.aside(entry, lead)] })),
     ];
     return found.sort((one, other) => one.line - other.line).flatMap(({ steps }) => steps);
@@ -139,9 +134,7 @@ export class StepGuesser {
 
   #writing({ command, file }: Command, reading: Reading, language = 'text'): StepContent {
     const user = reading.user || this.#changesUser ? (/^sudo (?!-)/.test(command) ? 'root' : reading.user) : undefined;
-    const write = reading.write ?? file?.write;
-    const doubts = file?.write && !reading.write ? [...reading.doubts, 'write' as const] : reading.doubts;
-    return newStep(file?.lines.join('\n') ?? '', { file: file?.path, ...reading, user, write, doubts }, language);
+    return newStep(file?.lines.join('\n') ?? '', { file: file?.path, ...reading, user }, language);
   }
 
   #isMachine(name: string): boolean {

@@ -31,8 +31,8 @@ export function strayLines(
   );
   const typed = steps.flatMap(({ command, input, file }) => [command, ...input, ...(file?.lines ?? [])]).join('\n');
 
-  return passages.flatMap(({ part: { kind, info, lines, line }, isHidden }) => {
-    if (isHidden || OUTPUT.test(info)) return [];
+  return passages.flatMap(({ part: { kind, info, lines, line } }) => {
+    if (OUTPUT.test(info)) return [];
 
     return lines.flatMap((text, at) => {
       const pieces = kind === 'prose' ? piecesOf(text) : withoutPrompt(text);

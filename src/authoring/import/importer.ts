@@ -37,11 +37,11 @@ interface Listeners extends Pick<PlayOptions, 'onStep' | 'signal'> {
   readonly pause?: () => Promise<void>;
 }
 
-export interface PlayedExercise extends Pick<Guessed, 'markdown' | 'assumptions' | 'renamed'> {
+export interface PlayedExercise extends Pick<Guessed, 'markdown' | 'assumptions'> {
   readonly results: readonly StepResult[];
 }
 
-export interface Imported extends BuiltLab, Pick<Guessed, 'assumptions' | 'renamed'> {
+export interface Imported extends BuiltLab, Pick<Guessed, 'assumptions'> {
   /** The named start world, unless the lab has machines of its own. */
   readonly world?: string;
 }
@@ -92,12 +92,12 @@ export class Importer {
   /** Builds the lab of the exercise that was played last. Its problems are at the lines of the explicit Markdown. */
   async build(onProgress?: (progress: ImportProgress) => void): Promise<Imported> {
     const { file, played, stage } = this.#played;
-    const { markdown, assumptions, renamed } = played;
+    const { markdown, assumptions } = played;
     const { settings, unused } = frontMatterOf(markdown);
 
     const built = await buildLab(markdown, { ...stage, id: this.options.id, file, onProgress });
     const leftOut = unused.length > 0 ? [problemIn(file, IMPORT.frontMatter(unused.join(', ')))] : [];
-    return { ...built, notes: [...built.notes, ...leftOut], world: settings.world, assumptions, renamed };
+    return { ...built, notes: [...built.notes, ...leftOut], world: settings.world, assumptions };
   }
 
   /** Finds, for a line of a step in the explicit Markdown, the line of the text that was played last. */
@@ -175,7 +175,7 @@ export class Importer {
 
     const { unsupplied } = stage.start;
     const assumptions = guessed.assumptions.filter(({ ko, en }) => !unsupplied.has(ko) && !unsupplied.has(en));
-    const played = { markdown, results, assumptions, renamed: guessed.renamed };
+    const played = { markdown, results, assumptions };
     this.#last = { file, guessed, played, stage };
     return played;
   }

@@ -119,7 +119,7 @@ function fencing(setting: Setting): Prerequisite[] {
   return [fenceDevices(setting)];
 }
 
-export function fenceDevices(setting: Setting): Prerequisite {
+function fenceDevices(setting: Setting): Prerequisite {
   const { site, nodes } = setting;
   const names = nodeNames(setting);
   const first = nodes.slice(0, 1);

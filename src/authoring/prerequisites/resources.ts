@@ -1,5 +1,5 @@
 /** The resources that an exercise works on without creating them, and the pages of its web server. */
-import { captures, isMentioned, sentencesIn, unique } from '../patterns';
+import { captures, isMentioned, unique } from '../patterns';
 import { ADDRESS, gateways, virtualAddresses } from '../site/addresses';
 import type { Source } from '../site/source';
 import { opening } from './access';
@@ -40,23 +40,10 @@ export function foreignResources({ commands, created }: Source): string[] {
   return unique(used.map((id) => id.replace(/-clone$/, ''))).filter((id) => !own.includes(id));
 }
 
-/** The members of a group, from the output of `pcs status` or from the sentence that calls it a group. */
-function membersOf(id: string, { text, prose }: Source, machines: readonly string[]): string[] {
+/** The members of a group, as the output of `pcs status` shows them. */
+function membersOf(id: string, { text }: Source): string[] {
   const shown = new RegExp(`Resource Group: ${RegExp.escape(id)}:?((?:\\n {3,}.*\\(.*)+)`).exec(text)?.[1];
-  if (shown) return captures(shown, /([\w-]+)\s+\((?:ocf|systemd)/g);
-
-  const called = new RegExp(
-    `(group|그룹) \\W{0,2}${RegExp.escape(id)}\\b|\\b${RegExp.escape(id)}\\W{0,2} (resource |리소스 )?(group|그룹)`,
-    'i',
-  );
-  const sentence = sentencesIn(prose).find((each) => called.test(each));
-  if (!sentence) return [];
-  const named = captures(sentence.slice(sentence.search(called)), /`([a-z][\w-]*)`|\b([a-z]+_\w+)\b/gi).filter(
-    (name) => name !== id && !machines.includes(name),
-  );
-  return named.length > 0
-    ? unique(named)
-    : [`${id}-ip`, ...(/apache|httpd|web|웹/i.test(sentence) ? [`${id}-httpd`] : [])];
+  return captures(shown ?? '', /([\w-]+)\s+\((?:ocf|systemd)/g);
 }
 
 export function resourcePrerequisites(setting: Setting): Prerequisite[] {
@@ -67,14 +54,10 @@ export function resourcePrerequisites(setting: Setting): Prerequisite[] {
   const shownAgent = (id: string) =>
     new RegExp(`\\b${RegExp.escape(id)}\\s+\\((?:ocf|systemd):\\S*?(\\w+)\\)`).exec(text)?.[1];
   const isDescribed = (id: string) => isMentioned(prose, id) || shownAgent(id) || text.includes(`Group: ${id}`);
-  const described = captures(
-    prose,
-    /\b(?:resource|group) `([\w-]+)`|(?:리소스|그룹) `([\w-]+)`|`([\w-]+)` (?:리소스|그룹)/g,
-  );
   const shown = captures(text, /Resource Group: ([\w-]+)|([\w-]+)\s+\((?:ocf|systemd):/g);
   // A name that only a command has is more likely a typo.
   const createsAny = source.commands.some((command) => /\b(resource|stonith) create /.test(command));
-  const ids = unique([...foreignResources(source), ...(createsAny ? [] : [...described, ...shown])]).filter(
+  const ids = unique([...foreignResources(source), ...(createsAny ? [] : shown)]).filter(
     (id) =>
       (isDescribed(id) || !createsAny) &&
       !source.commands.some(
@@ -96,11 +79,7 @@ export function resourcePrerequisites(setting: Setting): Prerequisite[] {
       ),
   );
   const agentOf = (id: string) => {
-    const beside = new RegExp(
-      `\\b${RegExp.escape(id)}\\W{1,3}(?:an? )?(?:\\w+:)*(Dummy|IPaddr2|apache)|(Dummy|IP|address|Apache)(?: resources?| 리소스)? \\W?${RegExp.escape(id)}\\b`,
-      'i',
-    ).exec(prose);
-    const kind = shownAgent(id) ?? beside?.[1] ?? beside?.[2] ?? id;
+    const kind = shownAgent(id) ?? id;
     const address = /ip\d*$|^v?ip|addr/i.test(kind) ? spare.shift() : undefined;
     if (address) return `ocf:heartbeat:IPaddr2 ip=${address}`;
     return /apache|http|web|www/i.test(kind) && /apache|httpd|curl/i.test(text)
@@ -109,7 +88,7 @@ export function resourcePrerequisites(setting: Setting): Prerequisite[] {
   };
 
   const groups = new Map(
-    ids.map((id) => [id, membersOf(id, source, nodes).filter((member) => !created.some((each) => each.id === member))]),
+    ids.map((id) => [id, membersOf(id, source).filter((member) => !created.some((each) => each.id === member))]),
   );
   const members = [...groups.values()].flat();
   const definitions = [...groups].flatMap(([id, own]) => {

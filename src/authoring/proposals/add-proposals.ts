@@ -1,6 +1,5 @@
 import type { Language } from '../../text/translated';
 import { fieldsOf, uniqueId, withItems } from '../lab-yaml';
-import { languageIn } from '../patterns';
 import type { ProposedGoal } from './goal-of';
 import type { Proposal, Tolerated } from './proposal';
 
@@ -22,7 +21,7 @@ export function addProposals(
   source: string,
   chosen: readonly Proposal[],
   tolerated: Tolerated,
-  language = onlyLanguageOf(source),
+  language?: Language,
 ): string | null {
   const goals = [...idsFor(chosen)].flatMap(([{ goal }, id]) =>
     goal ? { id, ...(language ? inOneLanguage(goal, language) : goal) } : [],
@@ -33,12 +32,6 @@ export function addProposals(
   const withGoals = withItems(source, 'goals', goals);
   const withPromises = withGoals && withItems(withGoals, 'promises', promises);
   return withPromises && withTolerated(withPromises, tolerated);
-}
-
-/** A lab with a plain title is written in one language. */
-function onlyLanguageOf(source: string): Language | undefined {
-  const { title } = fieldsOf(source);
-  return typeof title === 'string' ? languageIn(title) : undefined;
 }
 
 const inOneLanguage = (goal: ProposedGoal, language: Language) => ({

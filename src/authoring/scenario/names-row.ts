@@ -19,7 +19,13 @@ export function namesRow(scenario: Scenario, { starts }: Subject): Row | undefin
     for (const name of [primitive.id, ...primitive.parents].filter((each) => !earlier.includes(each))) {
       const holds = `${celText(name)} in [${resource}.id] + ${resource}.parents`;
       const test = { kind, checks: [{ holds, otherwise: MESSAGES.notSo }] } as const;
-      demands.set(name, { id: uniqueId(`name ${name}`, []), text: DEMANDS.called(name), isDefault: false, differs: true, test });
+      demands.set(name, {
+        id: uniqueId(`name ${name}`, []),
+        text: DEMANDS.called(name),
+        isDefault: false,
+        differs: true,
+        test,
+      });
     }
   }
   if (demands.size === 0) return undefined;
