@@ -50,10 +50,13 @@ test('an exercise is corrected in the six steps, keeps its corrections, and is p
     await instructor.button('Confirm the plan').click();
   });
 
-  await test.step('a command typed at the failure becomes a step', async () => {
+  await test.step('a terminal shows why a step fails, and the missing one is added', async () => {
     await instructor.button('Open a terminal here').click();
-    await instructor.type('web1', 'ls /srv', 'mkdir /srv/board');
-    await instructor.button('Add before step 1').click();
+    await instructor.type('web1', 'ls -d /srv /srv/board');
+    await instructor.button('Back to the plan').click();
+    await instructor.button('Add a step before').click();
+    await page.getByRole('textbox', { name: 'Commands' }).fill('mkdir /srv/board');
+    await instructor.button('Apply').click();
     await expect(instructor.step(1)).toContainText('mkdir /srv/board');
     await instructor.waitForNotebook();
   });
@@ -218,4 +221,37 @@ test('the plan marks guessed machines, and the test names an unchecked file', as
   await instructor.next('Choose the test');
   await expect(page.getByRole('list', { name: 'Goals' })).toContainText('On app1 and app2, the account kim exists.');
   await expect(instructor.panel('What the test leaves open')).toContainText(/job\.service.*no goal checks/);
+});
+
+const UNCOUNTED = [
+  '# Watch the gateway',
+  'Run a ping clone on node1 and node2, which waits a little before it reports. Keep web where the gateway answers.',
+  '```sh node1\npcs resource create ping ocf:pacemaker:ping host_list=192.168.90.1 dampen=7s clone',
+  'pcs constraint location web rule score=-INFINITY pingd lt 1 or not_defined pingd\n```',
+].join('\n\n');
+
+test('the author says how many nodes there are, and demands a value that the test left open', async ({ page }) => {
+  test.slow();
+  const instructor = new Instructor(page);
+  const goals = page.getByRole('list', { name: 'Goals' });
+  const dampen = instructor.panel('What the test leaves open').getByRole('checkbox', { name: /dampen/ });
+
+  await instructor.paste(UNCOUNTED);
+  await expect(page.getByText('Your text doesn’t say.')).toBeVisible({ timeout: 120_000 });
+  await expect(instructor.button('Next: Set it up')).toBeDisabled();
+  await expectAccessible(page);
+
+  await instructor.button('Two: node1 and node2').click();
+  await instructor.next('Set it up', 'Build it');
+  await instructor.waitForNotebook();
+  await instructor.button('Confirm the plan').click();
+  await instructor.next('Choose the test');
+  await expect(goals).toContainText('2 nodes');
+  await expect(instructor.panel('What the test leaves open')).toContainText('The order of the steps isn’t graded');
+
+  await dampen.check();
+  await instructor.waitForNotebook();
+  await instructor.button('Files').click();
+  await instructor.button('exercise.md').click();
+  await expect(instructor.editor).toContainText(/dampen: \{\}/);
 });

@@ -239,8 +239,11 @@ test('a pasted exercise is corrected, becomes a lab, and the author overrules a 
   await expect(instructor.panel('Preview').locator('h1')).toHaveText('Open <img src=x> the port');
   await expect(instructor.editor).toContainText('10.1.2.3');
 
-  await page.getByText('Tasks: 0 of 1').click();
-  await page.getByRole('checkbox', { name: /web1# firewall-cmd/ }).check();
+  await instructor.button('Steps').click();
+  await instructor.next('Choose the test', 'Write the ticket');
+  await page.getByLabel('Hide the commands from students').check();
+  await instructor.waitForNotebook();
+  await instructor.button('Files').click();
   await expect(instructor.panel('Preview').locator('[lang]')).toContainText('Your task on web1');
   await expect(instructor.panel('Preview').locator('[lang]')).not.toContainText('firewall-cmd');
   expect(await instructor.prove()).toBe(true);

@@ -1,6 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { compareScenario } from '../../../src/authoring/scenario/compare';
-import { chosenOf, newScenario, practiceCluster, withChoice, withTests } from '../../../src/authoring/scenario/edit';
+import {
+  chosenOf,
+  newScenario,
+  practiceCluster,
+  withChoice,
+  withDemandToggled,
+  withTests,
+} from '../../../src/authoring/scenario/edit';
 import { filesOf, scenarioOf } from '../../../src/authoring/scenario/files';
 import type { Comparison, Row, Scenario } from '../../../src/authoring/scenario/model';
 import { proveScenario } from '../../../src/authoring/scenario/prove';
@@ -136,6 +143,21 @@ describe("the author's own faults and checks", { timeout: TIMEOUT_MS }, () => {
 });
 
 describe('a scenario', { timeout: TIMEOUT_MS }, () => {
+  it('leaves the name of a new resource to students, until its author demands it', async () => {
+    const creation = (id: string) => `node1# pcs resource create ${id} IPaddr2 ip=192.168.90.210 --wait\n`;
+    const built = onPair('', creation('admin-ip'));
+    const { rows } = await compareScenario(built);
+    const named = withDemandToggled(built, rows.find(({ id }) => id === 'names')!, 'name-admin-ip');
+
+    const missed = async (scenario: Scenario, id: string) => {
+      const { lab, start } = await studentsLab(withTests(scenario, rows));
+      return (await missesOf(lab, start, { file: 'attempt.sh', steps: parseScript(creation(id)) })).map(({ id }) => id);
+    };
+    expect(await missed(built, 'foo')).toEqual([]);
+    expect(await missed(named, 'foo')).toEqual(['name-admin-ip']);
+    expect(await missed(named, 'admin-ip')).toEqual([]);
+  });
+
   it('shows a stop without quorum as right, and says what the review must not find', async () => {
     const { rows } = await compareScenario({
       ...newScenario('ticket', practiceCluster('trio')),

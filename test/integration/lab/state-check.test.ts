@@ -55,6 +55,11 @@ test('what is missing has no settings to judge', () => {
   expect(verdict(pair, 'host', 'node standby', false)).toBe('host is not a node of the cluster.');
 });
 
+test('a resource that is selected by its agent is told by its id', async () => {
+  const world = await typed(pair, 'pcs resource create report-job ocf:pacemaker:Dummy');
+  expect(verdict(world, 'resource Dummy', 'after vip', true)).toBe('report-job: report-job does not wait for vip.');
+});
+
 test('a stopped firewall closes no port', async () => {
   const world = await typed(pair, 'systemctl stop firewalld');
   expect(verdict(world, 'node1', 'firewall 80/tcp', false)).toBe('firewalld is not running on node1.');

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import { checkLab, reviewLab } from '../../../lab/prover/check';
+import { frontMatterOf } from '../../../authoring/explicit/front-matter';
+import { EXERCISE_FILE } from '../../../authoring/explicit/model';
+import { importExercise } from '../../../authoring/import/import-exercise';
+import { checkLab } from '../../../lab/prover/check';
 import { findBuiltInLab } from '../built-in';
 import { fromKillercoda } from './killercoda';
-import { tasksIn } from './killercoda-tasks';
 
 const details = {
   intro: { text: 'intro.md', background: 'setup.sh' },
@@ -25,44 +27,42 @@ const SCENARIO = {
   'assets/copy.sh': '#!/bin/bash\ncp a b\n',
 };
 
-it('makes a lab of a scenario, which is proved', async () => {
-  const files = fromKillercoda(SCENARIO);
-  expect(files['en.md']).toBe(
-    '# Two files\n\nMind `<br>`.\n\n## Make it\n\n![plan](one/plan.svg)\n\n```sh node1\n./copy.sh\n```\n\n## Move it\n\nNow `mv b c`, not `rm b`.\n',
+it('makes an exercise of a scenario, whose lab keeps its checks and is proved', async () => {
+  const { [EXERCISE_FILE]: text = '', ...pictures } = fromKillercoda(SCENARIO);
+  expect(pictures).toEqual({ 'one/plan.svg': '<svg/>' });
+
+  const { files, problems } = await importExercise({ file: EXERCISE_FILE, text }, { id: 'a', find: findBuiltInLab });
+  expect(problems).toEqual([]);
+  expect(files['en.md']).toMatch(
+    /^# Two files\n\nMind `<br>`\.\n.*!\[plan\]\(one\/plan\.svg\).*Now `mv b c`, not `rm b`\./s,
   );
   expect(files['solution.sh']).toBe('node1# ./copy.sh\nnode1# mv b c\n');
-  expect((await checkLab(files, { find: findBuiltInLab })).findings.filter(({ holds }) => !holds)).toEqual([]);
+  expect(files['lab.yaml']).toMatch(/id: step-1\n.*grep hello.*id: step-2\n/s);
+
+  const { findings } = await checkLab({ ...files, ...pictures }, { find: findBuiltInLab });
+  expect(findings.filter(({ holds }) => !holds)).toEqual([]);
 });
 
-it('starts a scenario without verify that calls apt, and says what is left to do', async () => {
+it('sets up a scenario that calls apt on Debian, with its assets and without the scripts of its last page', () => {
   const assets = { host01: [{ file: 'conf*/**/*.*', target: '/srv' }] };
   const files = fromKillercoda({
     'index.json': JSON.stringify({
       title: 'Tour',
-      details: { intro: { background: 'setup.sh' }, steps: [{ text: 'a.md' }], assets },
+      details: { intro: { background: 'setup.sh' }, finish: { background: 'clean-up.sh' }, assets },
     }),
-    'setup.sh': 'set -e\nif true; then sudo apt-get install \\\n  tree; fi\n',
-    'a.md': '`docker ps`{{exec}}',
+    'setup.sh': 'apt-get install -y tree\n',
+    'clean-up.sh': 'rm /srv/notes\n',
     'assets/conf1/sub/a.txt': 'a',
   });
-  expect(await reviewLab(files, { find: findBuiltInLab })).toEqual([]);
-  expect(files['lab.yaml']).toContain('/srv/conf1/sub/a.txt');
-  expect(tasksIn(files['lab.yaml'] ?? '').join('\n')).toMatch(
-    /^No step has a verify.*\nbefore.sh: .*apt-get.*\nsolution.sh: .*docker.*\n.*Translate/,
-  );
-});
 
-it('says that the scripts of the last page were left out', () => {
-  const files = fromKillercoda({
-    'index.json': JSON.stringify({ title: 'Tour', details: { finish: { background: 'clean-up.sh' } } }),
-    'clean-up.sh': 'rm a\n',
-  });
-  expect(files['before.sh']).toBeUndefined();
-  expect(tasksIn(files['lab.yaml'] ?? '')).toContainEqual(expect.stringMatching(/left out: clean-up\.sh/));
+  const { site, before } = frontMatterOf(files[EXERCISE_FILE] ?? '').settings;
+  expect(site?.distribution).toBe('debian');
+  expect(before).toMatch(/\/srv\/conf1\/sub\/a\.txt.*apt-get install/s);
+  expect(before).not.toContain('/srv/notes');
 });
 
 it.each([
-  ['{"title": "a", "details": {"assets": {"h": [{"file": "*a*b*c*", "target": "/"}]}}}', /more than 3 wildcards/],
+  ['{"title": "a", "details": {"assets": {"h": [{"file": "*a*b*c*", "target": "/"}]}}}', /can't be read: \*a\*b\*c\*/],
   ['{', /index\.json:1: .*JSON/],
   ['{"title": "a", "details": {"steps": 1}}', /details\.steps/],
   ['{"title": "a", "details": {"intro": {"text": "lost.md"}}}', /lost\.md/],

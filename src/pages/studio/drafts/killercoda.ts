@@ -20,7 +20,8 @@ const MACHINE = 'node1';
 /** Each one multiplies the worst-case time of matching an asset's name. */
 const WILDCARDS_MAX = 3;
 /** A code block or inline code, with its `{{action}}` if it has one. */
-const CODE = /^ *```[^`\n]*\n([\s\S]*?)\s?```(?:\{\{([\w ]*)\}\})?|(`[^`\n]+`)(?:\{\{([\w ]*)\}\})?|<\/?(?:br|details|summary) ?\/?>/gm;
+const CODE =
+  /^ *```[^`\n]*\n([\s\S]*?)\s?```(?:\{\{([\w ]*)\}\})?|(`[^`\n]+`)(?:\{\{([\w ]*)\}\})?|<\/?(?:br|details|summary) ?\/?>/gm;
 const NOT_DONE = { ko: '이 단계가 아직 끝나지 않았습니다.', en: "This step isn't done yet." };
 
 /** A page's fields are its title and the names of its files. */
@@ -49,7 +50,9 @@ function markdownOf(text: string, file: string): string {
       if (!(ofBlock ?? ofSpan)?.startsWith('exec')) return whole.replace(/\{\{[\w ]*\}\}$/, '');
 
       const indent = new RegExp(`^ {0,${whole.search(/\S/)}}`, 'gm');
-      return span ? `${span}<!-- sh ${MACHINE} -->` : fenced(`sh ${MACHINE}`, [block?.replace(indent, '') ?? '']).join('\n');
+      return span
+        ? `${span}<!-- sh ${MACHINE} -->`
+        : fenced(`sh ${MACHINE}`, [block?.replace(indent, '') ?? '']).join('\n');
     })
     .replace(/(?<=!\[[^\]\n]{0,300}\]\()[^\s):]+(?=[\s)])/g, (path) => pathIn(file.replace(/[^/]*$/, ''), path));
 }

@@ -102,6 +102,14 @@ test('an import that was stopped starts again with the same text', { timeout: 12
   session()?.stop();
 });
 
+test('words that were typed, and left without Apply, open the plan again', { timeout: 120_000 }, async () => {
+  const typed = `${NOTEBOOK.files['exercise.md']}\nAlso give the editors a group.\n`;
+  await open({ ...NOTEBOOK, files: { ...NOTEBOOK.files, 'exercise.md': typed } });
+
+  expect(session()?.state.exercise?.settings.unconfirmed).toBe(true);
+  expect(requireReadyLab()).toBe(false);
+});
+
 test('the zip of a notebook opens with its files unchanged', { timeout: 120_000 }, async () => {
   const files = unpackZip(readFileSync('test/released/1.2.0/notebook.zip'));
   await beginDraft(files, sourceOf(files));

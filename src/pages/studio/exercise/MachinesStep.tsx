@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Settings } from '../../../authoring/explicit/model';
+import { PRACTICE_WORLDS, type Settings } from '../../../authoring/explicit/model';
 import { fieldsOf as yamlFields, yamlText } from '../../../authoring/lab-yaml';
 import { LabError, type Problem } from '../../../lab/format/problem';
 import { readSite } from '../../../lab/format/site/read-site';
@@ -15,6 +15,7 @@ import { Problems } from '../../student/sandbox/machines/Problems';
 import { machineChanges } from './machine-changes';
 import { exerciseMessages } from './messages';
 import { NamesQuestion } from './NamesQuestion';
+import { COUNTS, NodeCountQuestion } from './NodeCountQuestion';
 import { Sheet } from './Sheet';
 
 export function MachinesStep() {
@@ -22,11 +23,12 @@ export function MachinesStep() {
   const settings = useNotebook(({ exercise }) => exercise?.settings);
   const { site, nodes, world } = settings ?? {};
   const description = yamlText(site ?? { machines: nodes?.map((name) => ({ name })) });
+  const count = COUNTS.find((each) => PRACTICE_WORLDS[each] === world);
 
   return (
     <Sheet title={t.machines}>
       <p className="soft">{world ? t.startsIn(world) : t.machinesNote}</p>
-      <NamesQuestion />
+      {count ? <NodeCountQuestion count={count} /> : <NamesQuestion />}
       {settings && <SiteForm key={description} stated={description} />}
     </Sheet>
   );

@@ -18,6 +18,9 @@ const en = {
   invented: (names: string) =>
     `The import made up names that aren’t in your text: ${names}. Students will see them, unless you rename them below.`,
   keepNames: 'Keep the names',
+  countQuestion: 'How many nodes does the cluster have?',
+  countUnstated: 'Your text doesn’t say. A step on all nodes, and its goal, will be for every one of them.',
+  counts: { pair: 'Two: node1 and node2', trio: 'Three: node1, node2 and node3' },
   startsIn: (world: string) => `The lab starts in the course’s world ${world}. Applying this table replaces it.`,
   setUp: 'Set it up',
   setup: 'Setup before the first step',
@@ -43,7 +46,7 @@ const en = {
 
   asTasks: 'Hide the commands from students, as tasks',
   obstacles: {
-    names: 'In Choose a cluster, rename the machines or keep their made-up names',
+    names: 'In Choose a cluster, answer the question about the machines',
     plan: 'In Build it, confirm the plan',
     failure: 'In Build it, correct the step that fails, or set it to Show only or Must fail',
     busy: 'The lab is still being built',
@@ -70,6 +73,9 @@ const ko: typeof en = {
   invented: (names) =>
     `문서에 없는 이름을 임의로 붙였습니다: ${names}. 아래에서 바꾸지 않으면 학생에게도 이 이름이 보입니다.`,
   keepNames: '이름 그대로 사용',
+  countQuestion: '클러스터의 노드는 몇 개입니까?',
+  countUnstated: '문서에 노드 수가 없습니다. 모든 노드에서 하는 단계와 그 목표는 여기서 고른 노드 전체에 적용됩니다.',
+  counts: { pair: '두 개: node1, node2', trio: '세 개: node1, node2, node3' },
   startsIn: (world) => `실습은 과정의 ${world} 환경에서 시작합니다. 이 표를 적용하면 표의 머신으로 바뀝니다.`,
   setUp: '사전 준비',
   setup: '첫 단계 전의 사전 준비',
@@ -95,7 +101,7 @@ const ko: typeof en = {
 
   asTasks: '명령을 학생에게 숨기고 과제로 내기',
   obstacles: {
-    names: '클러스터 선택 단계에서 임의로 붙인 머신 이름을 바꾸거나 그대로 사용할지 선택하십시오',
+    names: '클러스터 선택 단계에서 머신에 대한 질문에 답하십시오',
     plan: '구축하기 단계에서 실행 계획을 확정하십시오',
     failure: '구축하기 단계에서 실패하는 명령을 고치거나 “표시만” 또는 “실패해야 함”을 선택하십시오',
     busy: '아직 실습을 만드는 중입니다',

@@ -1,0 +1,51 @@
+/** What an exercise leaves unsaid is asked, and the answer decides the grade. */
+import { expect, test } from 'vitest';
+import { corrected } from '../../../src/authoring/explicit/correct';
+import { importExercise } from '../../../src/authoring/import/import-exercise';
+import type { LabFiles } from '../../../src/lab/format/files';
+import { readLab } from '../../../src/lab/format/read-lab';
+import { missesOf } from '../../../src/lab/prover/misses';
+import { labWorld } from '../../../src/lab/worlds/lab-world';
+import { parseScript } from '../../../src/simulation/scripts/script';
+import { find, opened } from './notebook';
+
+const imported = (text: string) => importExercise({ file: 'a.md', text }, { id: 'a', find });
+
+async function missed(files: LabFiles, script: string): Promise<string[]> {
+  const lab = readLab(null, files);
+  const misses = await missesOf(lab, await labWorld(lab, 1, find), { file: 'attempt.sh', steps: parseScript(script) });
+  return misses.map(({ id }) => id);
+}
+
+const STICKY = 'node1# pcs resource meta web resource-stickiness=100';
+
+test.each([
+  ['node1과 node2 모두에서 확인합니다.', 'after-practice-trio', ['node3']],
+  ['The cluster has two nodes.', 'after-practice-pair', undefined],
+  ['The cluster has three nodes.', 'after-practice-trio', undefined],
+  ['Look at node3 afterwards.', 'after-practice-trio', undefined],
+])('after %j, an exercise starts in %s and asks about %j', { timeout: 60_000 }, async (words, world, asked) => {
+  const { settings } = (await opened(`# Stay\n\n${words}\n\n${STICKY}\n`)).exercise;
+  expect([settings.world, settings.invented]).toEqual([world, asked]);
+});
+
+const creation = ({ mask = 24, timeout = 20, dampen = 5 }) =>
+  `node1# pcs resource create admin IPaddr2 ip=192.168.90.210 cidr_netmask=${mask} op monitor timeout=${timeout}s
+node1# pcs resource create ping ocf:pacemaker:ping host_list=192.168.90.1 dampen=${dampen}s clone --wait
+`;
+
+test('values that are left open are demanded once their offers are taken', { timeout: 120_000 }, async () => {
+  const words = '두 노드에 192.168.90.210/24 주소를 추가합니다. ping 클론은 dampen 5초.';
+  const other = creation({ mask: 25, timeout: 40, dampen: 9 });
+  const open = await imported(`# 관리 주소\n\n${words}\n\n${creation({})}`);
+  expect(await missed(open.files, other)).toEqual([]);
+
+  const keys = open.offers.map(({ key }) => key).filter((key) => /netmask|timeout|dampen/.test(key));
+  expect(keys).toHaveLength(3);
+  expect(open.notes.map(({ cure }) => cure.en)).toContainEqual(expect.stringContaining(`"${keys[0]}: {}"`));
+
+  const goals = Object.fromEntries(keys.map((key) => [key, {}]));
+  const { files } = await imported(corrected(open.files['exercise.md']!, { kind: 'settings', settings: { goals } }));
+  expect(await missed(files, other)).toEqual(keys);
+  expect(await missed(files, creation({}))).toEqual([]);
+});
