@@ -220,7 +220,8 @@ test('the plan marks guessed machines, and the test names an unchecked file', as
   await instructor.button('Confirm the plan').click();
   await instructor.next('Choose the test');
   await expect(page.getByRole('list', { name: 'Goals' })).toContainText('On app1 and app2, the account kim exists.');
-  await expect(instructor.panel('What the test leaves open')).toContainText(/job\.service.*no goal checks/);
+  const offer = instructor.panel('What the test leaves open').getByRole('checkbox', { name: /job\.service is as/ });
+  await expect(offer).not.toBeChecked();
 });
 
 const UNCOUNTED = [
@@ -244,7 +245,6 @@ test('the author says how many nodes there are, and demands a value that the tes
   await instructor.button('Two: node1 and node2').click();
   await instructor.next('Set it up', 'Build it');
   await instructor.waitForNotebook();
-  await instructor.button('Confirm the plan').click();
   await instructor.next('Choose the test');
   await expect(goals).toContainText('2 nodes');
   await expect(instructor.panel('What the test leaves open')).toContainText('The order of the steps isn’t graded');

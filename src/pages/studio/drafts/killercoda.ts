@@ -13,7 +13,7 @@ import { LabError, problemIn } from '../../../lab/format/problem';
 import { normalizePath } from '../../../machine/files';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
 import { fnmatch } from '../../../shell/fnmatch';
-import { say } from '../../../text/mistake';
+import { NOT_DONE, unreadableScenario } from './killercoda-messages';
 
 /** Scenarios run on a single machine. */
 const MACHINE = 'node1';
@@ -22,7 +22,6 @@ const WILDCARDS_MAX = 3;
 /** A code block or inline code, with its `{{action}}` if it has one. */
 const CODE =
   /^ *```[^`\n]*\n([\s\S]*?)\s?```(?:\{\{([\w ]*)\}\})?|(`[^`\n]+`)(?:\{\{([\w ]*)\}\})?|<\/?(?:br|details|summary) ?\/?>/gm;
-const NOT_DONE = { ko: '이 단계가 아직 끝나지 않았습니다.', en: "This step isn't done yet." };
 
 /** A page's fields are its title and the names of its files. */
 const page = z.record(z.string(), z.unknown());
@@ -33,11 +32,7 @@ const details = z.partial(
 const scenario = z.object({ title: z.string(), description: z.optional(z.string()), details: z.optional(details) });
 
 function unreadable(what: string): never {
-  const mistake = say({
-    ko: [`시나리오를 읽을 수 없습니다: ${what}`, '이 파일을 고치고, 여기에 적힌 파일을 모두 함께 가져옵니다.'],
-    en: [`the scenario can't be read: ${what}`, 'correct this file, and import it with all the files that it names'],
-  });
-  throw new LabError([problemIn('index.json', mistake)]);
+  throw new LabError([problemIn('index.json', unreadableScenario(what))]);
 }
 
 const pathIn = (folder: string, path: string) => normalizePath(path, `/${folder}`).slice(1);

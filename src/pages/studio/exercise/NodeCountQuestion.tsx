@@ -1,6 +1,5 @@
 import { PRACTICE_WORLDS } from '../../../authoring/explicit/model';
 import { useMessages } from '../../messages';
-import { Choice } from '../../shared/notebook/Choice';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
 import { machineChanges } from './machine-changes';
@@ -17,6 +16,7 @@ export function NodeCountQuestion({ count }: { count: Count }) {
   const t = useMessages(exerciseMessages);
   const { session } = useNotebookHost();
   const isOpen = useNotebook((state) => unconfirmedNames(state).length > 0);
+  const answer = isOpen ? undefined : count;
 
   const choose = (chosen: Count) => {
     const { exercise } = session.state;
@@ -28,16 +28,22 @@ export function NodeCountQuestion({ count }: { count: Count }) {
   };
 
   return (
-    <div className={isOpen ? shared.doubt : undefined}>
+    <fieldset className={isOpen ? shared.doubt : undefined} aria-label={t.countQuestion}>
       <strong>{t.countQuestion}</strong>
       {isOpen && <p>{t.countUnstated}</p>}
-      <Choice
-        label={t.countQuestion}
-        values={COUNTS}
-        names={t.counts}
-        chosen={isOpen ? undefined : count}
-        choose={choose}
-      />
-    </div>
+      <div className={shared.buttons}>
+        {COUNTS.map((each) => (
+          <button
+            type="button"
+            key={each}
+            className={each === answer ? 'button primary' : 'button'}
+            aria-pressed={each === answer}
+            onClick={() => choose(each)}
+          >
+            {t.counts[each]}
+          </button>
+        ))}
+      </div>
+    </fieldset>
   );
 }

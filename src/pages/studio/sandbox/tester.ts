@@ -6,8 +6,9 @@ import { failureOf, probeBudget, runProbe } from '../../../lab/grading/checks';
 import { grade, type Verdict } from '../../../lab/grading/goals';
 import type { TurnBudget } from '../../../simulation/scripts/sandbox';
 import { MistakeError } from '../../../text/mistake';
-import { asTranslated, joined, type Translated } from '../../../text/translated';
+import { asTranslated, inBoth, joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
+import { sandboxMessages } from './messages';
 
 export type Value = { readonly value: unknown } | { readonly error: Translated };
 
@@ -34,7 +35,6 @@ export interface Test {
   readonly value: Value | null;
 }
 
-const NOT_RUNNING = { ko: '머신이 켜져 있지 않습니다.', en: 'The machine is not running.' };
 const EVIDENCE_MAX = 400;
 const untranslated = (text: string) => asTranslated(text.slice(0, EVIDENCE_MAX));
 
@@ -117,7 +117,7 @@ async function probeOutcome(
   const source = `${probe.machine}# ${probe.run}`;
   try {
     const result = await runProbe(probe, world, allowance);
-    if (!result) return { source, evidence: NOT_RUNNING };
+    if (!result) return { source, evidence: inBoth((language) => sandboxMessages[language].notRunning) };
     return { source, evidence: untranslated(`$? = ${result.status}\n${result.stdout}${result.stderr}`) };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
