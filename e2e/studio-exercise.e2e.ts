@@ -253,5 +253,5 @@ test('the author says how many nodes there are, and demands a value that the tes
   await instructor.waitForNotebook();
   await instructor.button('Files').click();
   await instructor.button('exercise.md').click();
-  await expect(instructor.editor).toContainText(/dampen: \{\}/);
+  await expect(instructor.editor).toContainText(/dampen:\s\{\}/);
 });
