@@ -96,6 +96,7 @@ test('recorded lines and faults outlive a reload, and a step is redone without t
 
   await author.button('Remove: touch slip').dblclick();
   await expect(author.lines('damage')).toHaveCount(2);
+  await expect.poll(() => author.terminal.screen('node1')).toContain('Cluster state restored');
   await author.type();
   expect(await author.terminal.type('ls slip', 'node1')).toContain('No such file');
 
