@@ -21,6 +21,9 @@ const STICKY = 'node1# pcs resource meta web resource-stickiness=100';
 
 test.each([
   ['node1과 node2 모두에서 확인합니다.', 'after-practice-trio', ['node3']],
+  ['web moves to one of the other two nodes.', 'after-practice-trio', ['node2', 'node3']],
+  ['나머지 두 노드 중 하나로 옮깁니다.', 'after-practice-trio', ['node2', 'node3']],
+  ['node2 노드에서 확인합니다.', 'after-practice-trio', ['node3']],
   ['The cluster has two nodes.', 'after-practice-pair', undefined],
   ['The cluster has three nodes.', 'after-practice-trio', undefined],
   ['Look at node3 afterwards.', 'after-practice-trio', undefined],

@@ -2,7 +2,7 @@ import { PRACTICE_WORLDS } from '../../../authoring/explicit/model';
 import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
-import { machineChanges } from './machine-changes';
+import { nodeChanges } from './machine-changes';
 import { exerciseMessages } from './messages';
 import { unconfirmedNames } from './unconfirmed-names';
 
@@ -21,7 +21,7 @@ export function NodeCountQuestion({ count }: { count: Count }) {
   const choose = (chosen: Count) => {
     const { exercise } = session.state;
     const nodes = NODES[chosen];
-    session.correct(...(exercise ? machineChanges(exercise, NODES[count], nodes) : []), {
+    session.correct(...(exercise ? nodeChanges(exercise, NODES[count], nodes) : []), {
       kind: 'settings',
       settings: { world: PRACTICE_WORLDS[chosen], nodes, invented: undefined },
     });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { corrected } from '../../../authoring/explicit/correct';
 import { readExplicit } from '../../../authoring/explicit/read';
-import { machineChanges } from './machine-changes';
+import { machineChanges, nodeChanges } from './machine-changes';
 
 const TEXT = '```sh web1,web2\ntouch a\n```\n\n```sh web2\ntouch b\n```\n';
 
-function readingsOn(machines: string[]) {
-  const corrections = machineChanges(readExplicit(TEXT), ['web1', 'web2'], machines);
+function readingsOn(machines: string[], changes = machineChanges) {
+  const corrections = changes(readExplicit(TEXT), ['web1', 'web2'], machines);
   return readExplicit(corrections.reduce(corrected, TEXT)).steps.map(({ reading }) => reading);
 }
 
@@ -18,5 +18,12 @@ test('a step whose only machine is removed becomes a question', () => {
   expect(readingsOn(['web1'])).toMatchObject([
     { machines: ['web1'], doubts: [] },
     { machines: ['web1'], doubts: ['machine'] },
+  ]);
+});
+
+test('a node that joins gets the steps that all nodes have', () => {
+  expect(readingsOn(['web1', 'web2', 'web3'], nodeChanges)).toMatchObject([
+    { machines: ['web1', 'web2', 'web3'], doubts: [] },
+    { machines: ['web2'] },
   ]);
 });

@@ -27,3 +27,19 @@ export function machineChanges(
   if (nodes && isAffected(nodes)) corrections.push({ kind: 'settings', settings: { nodes: followed(nodes) } });
   return corrections;
 }
+
+/** As `machineChanges`, for a cluster's nodes: a step on all of them is also done on those that join. */
+export function nodeChanges(
+  exercise: ExplicitExercise,
+  before: readonly string[],
+  after: readonly string[],
+): Correction[] {
+  if (after.length <= before.length) return machineChanges(exercise, before, after);
+
+  return exercise.steps
+    .filter(({ reading }) => before.every((name) => reading.machines.includes(name)))
+    .flatMap((step) => {
+      const { machines, node, doubts } = step.reading;
+      return [readAs(step, { machines: [...new Set([...machines, ...after])], node }), readAs(step, { doubts })];
+    });
+}
