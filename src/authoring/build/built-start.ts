@@ -6,12 +6,24 @@ import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { SEED } from '../lab-yaml';
 import { setupOnlyLab } from '../partial-lab';
+import { stepsOf } from '../script-text';
 
 export interface Built {
   readonly begun: World;
   readonly draft: LabFiles;
   /** The prerequisites that were left out, each with the reason. */
   readonly unsupplied: ReadonlyMap<string, Translated>;
+}
+
+/** The index of the first line and the one after the last. A blank line in a here-document ends no paragraph. */
+function paragraphAt(script: string, line: number): [start: number, end: number] {
+  const lines = script.split('\n');
+  const inSteps = new Set(
+    stepsOf(script).flatMap((step) => step.command.split('\n').map((_, at) => step.line - 1 + at)),
+  );
+  const breaks = lines.flatMap((text, at) => (text === '' && !inSteps.has(at) ? at : []));
+
+  return [(breaks.findLast((at) => at < line - 1) ?? -1) + 1, breaks.find((at) => at >= line) ?? lines.length];
 }
 
 /** Builds a draft's start. Prerequisites are guesses, so a paragraph of before.sh that fails is left out. Throws LabError. */
@@ -33,15 +45,14 @@ export async function builtStart(
     const script = draft['before.sh'];
     if (problem?.file !== 'before.sh' || !script) throw error;
 
-    const paragraphs = script.split('\n\n');
-    const at = script.split('\n', problem.line).filter((line) => line === '').length;
-    const [comment = ''] = paragraphs[at]?.split('\n') ?? [];
-    const rest = await builtStart(
-      { ...draft, 'before.sh': paragraphs.toSpliced(at, 1).join('\n\n') },
-      find,
-      seed,
-      observer,
-    );
+    const lines = script.split('\n');
+    const [start, end] = paragraphAt(script, problem.line);
+    // A last paragraph takes the blank line before it along, and any other the one after it.
+    const left = lines.toSpliced(end === lines.length ? Math.max(0, start - 1) : start, end - start + 1).join('\n');
+    if (left === script) throw error;
+
+    const comment = lines[start] ?? '';
+    const rest = await builtStart({ ...draft, 'before.sh': left }, find, seed, observer);
     return { ...rest, unsupplied: new Map([[comment.replace(/^# /, ''), problem.message], ...rest.unsupplied]) };
   }
 }

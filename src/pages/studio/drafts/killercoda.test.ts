@@ -43,6 +43,23 @@ it('makes an exercise of a scenario, whose lab keeps its checks and is proved', 
   expect(findings.filter(({ holds }) => !holds)).toEqual([]);
 });
 
+it('leaves out only the script that fails, also after an asset with blank lines', async () => {
+  const { [EXERCISE_FILE]: text = '' } = fromKillercoda({
+    ...SCENARIO,
+    'index.json': JSON.stringify({
+      title: 'Two files',
+      details: { ...details, intro: { ...details.intro, foreground: 'pull.sh' } },
+    }),
+    'assets/copy.sh': '#!/bin/bash\n\n\n# Copy\n\n\ncp a b\n',
+    'pull.sh': 'true\n\ndocker pull x\n',
+  });
+
+  const { files, problems } = await importExercise({ file: EXERCISE_FILE, text }, { id: 'a', find: findBuiltInLab });
+  expect(files['before.sh']).toMatch(/cp a b.*hello/s);
+  expect(files['before.sh']).not.toContain('docker');
+  expect(problems.map(({ message }) => message.en)).toEqual([expect.stringContaining('pull.sh')]);
+});
+
 it('sets up a scenario that calls apt on Debian, with its assets and without the scripts of its last page', () => {
   const assets = { host01: [{ file: 'conf*/**/*.*', target: '/srv' }] };
   const files = fromKillercoda({

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { fenced } from '../../../authoring/explicit/fences';
 import { withSettings } from '../../../authoring/explicit/front-matter';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
-import { stepText, withInput } from '../../../authoring/script-text';
+import { commentedOut, stepText, withInput } from '../../../authoring/script-text';
 import { recover } from '../../../kernel/expected-errors';
 import { entryOf } from '../../../kernel/records';
 import { isBinary, type LabFiles } from '../../../lab/format/files';
@@ -66,6 +66,10 @@ function copiesFor({ file, target, chmod }: z.infer<typeof asset>, files: LabFil
   });
 }
 
+/** A paragraph of the set-up that fails is left out alone, and reported by its comment. */
+const paragraph = (name: string, commands: readonly string[]) =>
+  `${[commentedOut(name), ...commands.map((command) => stepText({ machine: MACHINE, user: 'root', command }))].join('\n')}\n`;
+
 /** The files of a new draft. Throws LabError. */
 export function fromKillercoda(files: LabFiles): LabFiles {
   let budget = LIMITS.text;
@@ -90,11 +94,11 @@ export function fromKillercoda(files: LabFiles): LabFiles {
   // `courseData` and `code` are Katacoda's older names.
   const scripts = [intro, ...steps].flatMap((each) => [each.background, each.courseData, each.foreground, each.code]);
   const before = [
-    ...Object.values(assets).flatMap((rules) => rules.flatMap((rule) => copiesFor(rule, files, read))),
-    ...scripts.filter(Boolean).map((name) => withInput('bash', read(name))),
-  ]
-    .map((command) => `${stepText({ machine: MACHINE, user: 'root', command })}\n`)
-    .join('');
+    ...Object.values(assets).flatMap((rules) =>
+      rules.map((rule) => paragraph(rule.file, copiesFor(rule, files, read))),
+    ),
+    ...scripts.filter(Boolean).map((name) => paragraph(String(name), [withInput('bash', read(name))])),
+  ].join('\n');
 
   // Latched, because Killercoda verifies a step only once and a later step may undo it.
   const goals = steps.flatMap(({ title, verify }, at) => {
