@@ -207,6 +207,17 @@ export const IMPORT = {
       ko: [`수정한 목표가 더 이상 제안되지 않습니다: ${id}`, '프런트 매터의 goals에서 지웁니다.'],
       en: [`a goal that you changed is no longer proposed: ${id}`, 'take it out of goals in the front matter'],
     }),
+  strayBeside: (command: string) =>
+    say({
+      ko: [
+        `다음 명령 곁의 줄은 명령처럼 보이지만 실행하지 않았습니다: ${command}`,
+        '명령이라면 블록의 모든 명령 앞에 프롬프트를 씁니다.',
+      ],
+      en: [
+        `a line beside this command looks like a command too, and was not played: ${command}`,
+        'if it is one, give every command in the block a prompt',
+      ],
+    }),
   frontMatter: (names: string) =>
     say({
       ko: [`프런트 매터의 다음 항목은 가져오지 않았습니다: ${names}`, '학생이 읽어야 하는 내용은 본문으로 옮깁니다.'],

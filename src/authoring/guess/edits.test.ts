@@ -36,6 +36,7 @@ test.each([
 test.each([
   ['Edit /etc/a.conf, and set id_source to match your site.', '/etc/a.conf'],
   ['Set the `id_source` option in `/etc/a.conf` to `uname`.', '/etc/a.conf'],
+  [`Create \`/etc/exports\`:${block('oak# cat /etc/exports', '/srv *(rw)')}`, '/etc/exports'],
   [`Then:${block(SETTING)}`, SETTING],
   [block('fdisk /dev/sdb', 'pvcreate /dev/sdb1 /dev/sdb2'), 'fdisk /dev/sdb'],
   [block('pcs stonith create f <agent>'), '<agent>'],
@@ -51,4 +52,11 @@ test('a whole file replaces the present one, unless it has an ellipsis', () => {
   const lines = ['global', ...Array.from({ length: 10 }, (_, at) => `  option ${at}`)];
   expect(saved(shownEdit('/etc/a', lines), 'global\n').command).toMatch(/^cat > /);
   expect(saved(shownEdit('/etc/a', [...lines, '...']), 'global\n').command).toMatch(/^cat >> /);
+});
+
+test('a command that was taken for output is reported', async () => {
+  const { steps, unplayed } = await read(block('oak# pcs status', 'pcs resource enable web'));
+
+  expect(steps.map(({ command }) => command)).not.toContain('pcs resource enable web');
+  expect(unplayed.map(({ message }) => message.en)).toContainEqual(expect.stringMatching(/not played: pcs status$/));
 });

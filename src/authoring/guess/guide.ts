@@ -6,6 +6,7 @@ import { labText } from '../build/lab-text';
 import { commandsOf, passagesOf } from '../build/passages';
 import { siteOf } from '../build/start';
 import { titleOf } from '../build/title';
+import type { ExerciseStep } from '../explicit/model';
 import { openQuestions } from '../explicit/open-questions';
 import { readExplicit } from '../explicit/read';
 import { IMPORT } from '../messages';
@@ -47,6 +48,12 @@ function failoverNotes(file: string, steps: readonly Command[]): Problem[] {
   return [problemIn(file, IMPORT.untriedFailover(), steps.at(-1)?.line)];
 }
 
+/** A plain step in a block is doubted when a line that looks like a command was taken for its output. */
+const strayNotes = (file: string, steps: readonly ExerciseStep[]): Problem[] =>
+  steps
+    .filter(({ form, reading }) => form === 'block' && reading.action === 'run' && reading.doubts.includes('run'))
+    .map(({ text, line }) => problemIn(file, IMPORT.strayBeside(text.trim().split('\n', 1).join()), line));
+
 /** Reads a text without playing it. Throws LabError if it has neither machines nor commands, or exceeds a limit. */
 export async function readGuide(text: string, { file = 'guide', topology }: Options = {}): Promise<Guide> {
   const document = await readDocument({ file, text });
@@ -69,6 +76,7 @@ export async function readGuide(text: string, { file = 'guide', topology }: Opti
     inputLines: source.entries.find(({ line }) => line === originOf(command.line))?.inputLines,
   }));
   const shown = exercise.steps.filter(({ reading }) => reading.action === 'show');
+  const doubts = [...openQuestions({ ...exercise, steps: shown }, file), ...strayNotes(file, exercise.steps)];
 
   return {
     topology: topology ?? (siteOf(settings) as TopologyFile),
@@ -78,7 +86,7 @@ export async function readGuide(text: string, { file = 'guide', topology }: Opti
     title,
     markdown: labText(passages, { title }),
     steps,
-    unplayed: [...openQuestions({ ...exercise, steps: shown }, file).map(traced), ...failoverNotes(file, steps)],
+    unplayed: [...doubts.map(traced), ...failoverNotes(file, steps)],
     omissions,
   };
 }

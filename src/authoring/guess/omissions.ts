@@ -13,6 +13,8 @@ export interface Omission {
 /** The machines know each other's names from the start. */
 const HOSTS = /\/etc\/host|^\s*\d+(\.\d+){3}\s/;
 
+const ONLY_SHOWS = /^(sudo )?cat [^<>|;&]+$/;
+
 function unreadEdits({ part, commands }: Passage, steps: readonly Command[]): Omission[] {
   const [opening = ''] = part.lines.filter((line) => /^\s*[^\s#]/.test(line));
   if (part.kind === 'code' && commands.length === 0 && isFileLine(opening)) {
@@ -25,7 +27,8 @@ function unreadEdits({ part, commands }: Passage, steps: readonly Command[]): Om
 
   return part.lines.flatMap((words, at) => {
     const path = part.kind === 'prose' || words.startsWith('#') ? fileToWrite(words) : undefined;
-    if (!path || HOSTS.test(path) || steps.some(({ command }) => command.includes(path))) return [];
+    if (!path || HOSTS.test(path)) return [];
+    if (steps.some(({ command }) => command.includes(path) && !ONLY_SHOWS.test(command))) return [];
     return { line: part.line + at, what: `what the text says about ${path}` };
   });
 }
