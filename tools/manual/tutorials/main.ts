@@ -10,7 +10,7 @@ import { playEmbedding, playScenario, playStudio } from './authoring';
 import { playClass } from './class';
 import { playEngineer, playStress } from './engineer';
 import { playExam, playLiveClass } from './live-class';
-import { playShop, playStorage } from './overview';
+import { playShop, playStorage, playWholeCourse } from './overview';
 import { type OpenPage, STEP_MS_MAX } from './steps';
 import { playBackup, playDrill, playFigure, playHint, playTask, playTimeline } from './student-guides';
 
@@ -30,6 +30,7 @@ const SCENES: Record<string, Scene> = {
   task: { play: playTask, languages: BOTH },
   drill: { play: playDrill, languages: BOTH },
   timeline: { play: playTimeline, languages: BOTH },
+  'whole-course': { play: playWholeCourse, languages: BOTH },
   storage: { play: playStorage, languages: BOTH },
   shop: { play: playShop, languages: BOTH },
   backup: { play: playBackup, languages: BOTH },

@@ -18,7 +18,7 @@ const FILES = import.meta.glob<string>(
 );
 
 const PICTURE_FILES = import.meta.glob<string>(
-  ['../../../../docs/pictures/*.png', '!**/{incident,rehearsal,shop,shop.ko,storage,storage.ko}.png'],
+  ['../../../../docs/pictures/*.png', '!**/{incident,rehearsal,shop,shop.ko,storage,storage.ko,whole-course*}.png'],
   {
     query: '?url',
     import: 'default',
