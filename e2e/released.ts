@@ -14,6 +14,7 @@ const REWORDED_TEXTS = new Map([
   ['The exercises of the 2025 edition', 'The labs of the 2025 edition'],
   ['Of 40 confirmed orders', '40 orders were confirmed'],
   ['13 lost', '13 are lost'],
+  ['The check passes without this step.', 'The goal was met before this line.'],
 ]);
 
 /** Of each release, the specimens that `needsPage`, or else its first. The tests in test/released check all of them. */
@@ -29,15 +30,17 @@ export function ofEachRelease<Specimen extends { folder: string }>(
 
 export async function expectTexts(page: Page, texts: readonly string[] = []): Promise<void> {
   const shownOrBehindOverview = async (wanted: string) => {
+    const column = new LabColumn(page);
+    // Read first, or a result that has just appeared would seem to hide its own text.
+    const isBehindResult = (await column.root.allTextContents()).join(' ').replace(/\s+/g, ' ').includes(wanted);
+
     // The overview may have been left while the page was still loading.
     const overviews = await page.locator('.overview').allTextContents();
     const shown = [await page.locator('body').innerText(), ...overviews].join(' ').replace(/\s+/g, ' ');
     if (shown.includes(wanted)) return shown;
 
     // Earlier releases showed a step together with the overview, the result and the other steps' titles.
-    const column = new LabColumn(page);
     // A result may still be looking for its cause.
-    const isBehindResult = (await column.root.allTextContents()).join(' ').replace(/\s+/g, ' ').includes(wanted);
     if (!isBehindResult && (await column.result.isVisible())) return shown;
 
     await column.showStep();
