@@ -14,7 +14,11 @@ export const alternativesOf = (schema: Schema): Schema[] =>
 
 export const propertiesOf = (schema: Schema) => Object.entries(schema.properties ?? {}) as [string, Schema][];
 
-export const isFault = (schema: Schema): boolean => alternativesOf(schema).every((each) => each.properties?.kind);
+/** A fault has one form for each kind. A single mapping may have a field `kind` too. */
+export function isFault(schema: Schema): boolean {
+  const forms = alternativesOf(schema);
+  return forms.length > 1 && forms.every((each) => each.properties?.kind);
+}
 
 export const isTranslated = (schema: Schema): boolean => schema.properties?.ko !== undefined;
 

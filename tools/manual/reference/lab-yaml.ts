@@ -31,20 +31,38 @@ function rowOf(path: string, { schema, isRequired }: Field): string[] {
   return [code(path) + (isRequired ? ' \\*' : ''), typeOf(schema), meaning];
 }
 
+/** A mapping that repeats this many fields of an earlier one only names them. */
+const REPEATS_MIN = 5;
+
+const isSameField = (one: Field, other: Field) => JSON.stringify(one) === JSON.stringify(other);
+
 export function labYamlPage(): string {
-  /** Where each field with fields of its own was first described. */
-  const described = new Map<string, string>();
-  const rowsBelow = (section: string, prefix: string, parent: Schema): string[][] =>
-    fieldsOf(parent).flatMap((field) => {
-      const path = prefix + field.name;
-      const row = rowOf(path, field);
-      if (fieldsOf(field.schema).length === 0) return [row];
-      const shape = JSON.stringify(fieldsOf(field.schema));
-      const earlier = described.get(shape);
-      if (earlier) return [row.with(1, `as ${code(earlier)}`)];
-      described.set(shape, `${section}.${path}`);
-      return [row, ...rowsBelow(section, `${path}.`, field.schema)];
-    });
+  /** The fields of each mapping that has been described, by its path. */
+  const described = new Map<string, Field[]>();
+
+  function rowsBelow(section: string, prefix: string, parent: Schema): string[][] {
+    const fields = fieldsOf(parent);
+    const sharedWith = (earlier: Field[]) => fields.filter((field) => earlier.some((each) => isSameField(each, field)));
+    const [source, earlier = []] = described.entries().find(([, each]) => sharedWith(each).length >= REPEATS_MIN) ?? [];
+    const shared = sharedWith(earlier);
+    described.set(`${section}.${prefix}`.slice(0, -1), fields);
+
+    const rows = fields.filter((field) => !shared.includes(field)).flatMap((field) => rowsOf(section, prefix, field));
+    if (source === undefined) return rows;
+
+    const names = shared.map(({ name }) => code(name)).join(', ');
+    return [...rows, [code(`${prefix}…`), `as in ${code(source)}`, names]];
+  }
+
+  function rowsOf(section: string, prefix: string, field: Field): string[][] {
+    const path = prefix + field.name;
+    const row = rowOf(path, field);
+    const inner = fieldsOf(field.schema);
+    if (inner.length === 0) return [row];
+
+    const [source] = described.entries().find(([, each]) => JSON.stringify(each) === JSON.stringify(inner)) ?? [];
+    return source ? [row.with(1, `as ${code(source)}`)] : [row, ...rowsBelow(section, `${path}.`, field.schema)];
+  }
 
   const fields = fieldsOf(labJsonSchema('en'));
   const sections = fields.filter(({ schema }) => fieldsOf(schema).length > 0);
@@ -53,7 +71,7 @@ export function labYamlPage(): string {
     return sections.includes(field) ? row.with(1, `[${row[1]}](#${field.name})`) : row;
   });
   return page('The fields of lab.yaml', [
-    'Required fields are marked \\*. [Grading](grading.md) has the details.',
+    'Required fields are marked \\*. [Grading](grading.md) has the details, and [a lab with steps](../instructors/steps.md) has other fields.',
     table(HEADINGS, overview),
     ...sections.flatMap(({ name, schema }) => [`## ${name}`, table(HEADINGS, rowsBelow(name, '', schema))]),
   ]);
