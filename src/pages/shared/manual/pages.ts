@@ -10,7 +10,7 @@ const FILES = import.meta.glob<string>(
     '../../../../docs/reference/{lab-yaml,lab-start,start-worlds,faults,guarantees,proof,drill-parts,limits,cli,formats}.md',
     '../../../../docs/reference/{grading,checks,conditions,facts,promises,weaknesses,hints,causes,judge,review-rules}.md',
     '../../../../docs/reference/{import,proposed-goals,gradebook,class-server,sittings,drawn-exams,lms}.md',
-    '../../../../docs/reference/{progress,sandbox}{,.ko}.md',
+    '../../../../docs/reference/{progress,sandbox,disasters}{,.ko}.md',
     '../../../../docs/reference/simulated/README.md',
     '../../../../docs/engineers/stress.md',
   ],
@@ -18,7 +18,11 @@ const FILES = import.meta.glob<string>(
 );
 
 const PICTURE_FILES = import.meta.glob<string>(
-  ['../../../../docs/pictures/*.png', '!**/{incident,rehearsal,shop,shop.ko,storage,storage.ko,whole-course*}.png'],
+  [
+    '../../../../docs/pictures/*.png',
+    '../../../../docs/fence-race{,.ko}.png',
+    '!**/{incident,rehearsal,shop,shop.ko,whole-course*}.png',
+  ],
   {
     query: '?url',
     import: 'default',

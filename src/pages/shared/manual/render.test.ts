@@ -33,6 +33,18 @@ test('the pages that links open in the reader’s language are translated', () =
   for (const path of [...linked, tutorialFor('instructors')]) expect(inLanguage(path, 'ko')).not.toBe(path);
 });
 
+test('the students’ pages can follow their links to each other', () => {
+  const unfollowed = [...PAGES.keys()].flatMap(
+    (path) => renderPage(path).match(/<a title="docs\/students\/[^"]*">/g) ?? [],
+  );
+
+  expect(unfollowed).toEqual([]);
+  expect(placesIn('docs/students/shop.md')).toContainEqual({
+    path: 'docs/reference/disasters.md',
+    section: 'the-administrator',
+  });
+});
+
 test('a link to a file that the site lacks is only text', () => {
   expect(renderPage('docs/instructors/labs.md')).toContain('<a title="labs/mock-exam/lab.yaml">mock-exam</a>');
 });
