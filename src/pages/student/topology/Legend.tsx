@@ -8,7 +8,9 @@ import { legendMessages } from './legend-messages';
 import { topologyMessages } from './messages';
 import { ResourceMark } from './ResourceMark';
 import { LINK_GLYPHS } from './room/Links';
+import { Person } from './room/Person';
 import { StorageLegend } from './storage/facts/StorageLegend';
+import './services/services.css';
 import './topology-legend.css';
 
 const keysOf = <Key extends string>(record: Record<Key, unknown>) => Object.keys(record) as Key[];
@@ -19,6 +21,7 @@ export default function Legend() {
   const { topology, resource } = useMessages(topologyMessages);
   const t = useMessages(legendMessages);
   const hasDisks = useSession(({ view }) => view.disks.length + view.storage.mirrors.length > 0);
+  const hasBalancer = useSession(({ view }) => view.roles.routers.length + view.roles.proxies.length > 0);
   const section = (title: string, items: readonly (readonly [ReactNode, string])[], isShort = false) => (
     <>
       <h3>{title}</h3>
@@ -52,6 +55,9 @@ export default function Legend() {
           </span>,
           t.votes,
         ],
+        [<Glyph name="star" />, t.tieBreaker],
+        [<Glyph name="cross" />, t.droppedVote],
+        [<span className="legend-timer" />, t.timer],
         [<span className="step-number">1</span>, t.step],
         [<span className="card-tag tone-belief" />, t.belief],
       ])}
@@ -85,7 +91,9 @@ export default function Legend() {
         [<Glyph name="power" />, t.power],
       ])}
       {section(t.services, [
-        [<Glyph name="client" />, t.client],
+        [<Person />, t.client],
+        [<Person className="is-doubtful" />, t.doubtfulClient],
+        [<Person className="is-only-pinged" />, t.pingedClient],
         [<Glyph name="bolt" />, t.fence],
         [<Glyph name="envelope" />, t.message],
         [<Glyph name="reset" />, t.reset],
@@ -100,6 +108,15 @@ export default function Legend() {
         [<span className="chip-more">+2</span>, t.more],
       ])}
       <p>{t.keys}</p>
+      {hasBalancer &&
+        section(t.balancing, [
+          [<span className="legend-priority" />, t.priority],
+          [<span className="legend-advert">→</span>, t.advert],
+          ...keysOf(t.server).map(
+            (state) => [<span className="server-chip" data-state={state} />, t.server[state]] as const,
+          ),
+          [<span className="legend-forward">→</span>, t.forward],
+        ])}
       {hasDisks && <StorageLegend />}
     </Explanation>
   );

@@ -12,6 +12,7 @@ import { Wire, Wires } from '../mechanism/Wire';
 import { Parcel } from '../orders/Parcel';
 import { DETAIL } from './detail';
 import { Fitted } from './Fitted';
+import { Person } from './Person';
 
 /** A line that gets no answer ends this far short of its machine, in CSS px. */
 const SHORTFALL = 4;
@@ -27,15 +28,7 @@ export function Clients() {
   const { layout, scene } = useDrawing();
   return layout.clients.map((client) => (
     <div key={client.key} data-side={scene.sides.get(client.targets[0] ?? '')}>
-      <svg
-        className={classes('person', lookOf(client), client.isBesideService && 'is-beside-service')}
-        style={client.box}
-        viewBox="0 0 34 34"
-        aria-hidden="true"
-      >
-        <circle cx={17} cy={9} r={7.5} />
-        <path d="M4 33a13 13.5 0 0 1 26 0z" />
-      </svg>
+      <Person className={classes(lookOf(client), client.isBesideService && 'is-beside-service')} style={client.box} />
       {!client.isBesideService && (
         <Wires>
           {client.targets.length === 0 && <ClientLine client={client} />}
