@@ -71,7 +71,7 @@ test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyd
     'data-cause',
     /^(export-clientspec|export-read-only|nfs-port-closed|nfs-utils-missing)$/,
   );
-  await expect(page.getByRole('group', { name: 'Next step' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Up next' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Try another drill' })).toBeVisible();
 });
 

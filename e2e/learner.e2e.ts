@@ -90,7 +90,7 @@ test("a student follows an instructor's course, and takes all work to another co
   await expect(home.locator('.work-report p')).toHaveText([/restored/, /restored/, /restored/], { timeout: 90_000 });
   await expect(home.locator('[data-skill="operation"]')).toHaveAttribute('data-level', 'guided');
   await expectAccessible(home);
-  await home.getByRole('link', { name: 'Go to your next step' }).click();
+  await home.getByRole('link', { name: 'See what is up next' }).click();
   await home.reload();
   await expect(home.getByText('Working as 김민준')).toBeVisible();
   await expect(home.locator('[data-activity="lab notes"]')).toContainText('Completed');

@@ -15,7 +15,7 @@ test('the next step leads from the first lab to a chapter, a task with its secon
 }, info) => {
   test.slow();
   const student = new Student(page);
-  const step = page.getByRole('group', { name: 'Next step' }).filter({ visible: true });
+  const step = page.getByRole('group', { name: 'Up next' }).filter({ visible: true });
   const press = (name: string | RegExp) => step.getByRole('button', { name, exact: true }).click(SLOW);
   const row = (kind: string) => page.locator(`.catalogue-row.is-${kind}`).first();
 

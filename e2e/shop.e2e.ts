@@ -19,7 +19,7 @@ test('a learner sees a disaster, survives it, and finds the same shop after othe
   await expect(panel).toContainText('192.168.90.200');
 
   await shop.test();
-  await expect(survival).toHaveText('It survives 0 of 10 disasters.');
+  await expect(survival).toHaveText('It survives 0 of 10 faults.');
   await expect(tiles.first()).toHaveAttribute('data-state', 'failed');
   await expect(panel.locator('[data-state="locked"]')).toHaveCount(9);
   await expect(page.getByRole('region', { name: 'Findings' }).locator('.trial-failed')).toBeVisible();
@@ -41,7 +41,7 @@ test('a learner sees a disaster, survives it, and finds the same shop after othe
   await shop.test();
   await expect(tiles.first()).toHaveAccessibleName(/back in \d+ s.*, Passed/);
   await expect(tiles.nth(1)).toHaveAttribute('data-state', 'failed');
-  await expect(panel.getByRole('button', { name: 'Next step: Your first cluster in a minute' })).toBeVisible();
+  await expect(panel.getByRole('button', { name: 'Up next: Your first cluster in a minute' })).toBeVisible();
   await page.screenshot({ path: info.outputPath('one-survived.png') });
 
   await test.step('another lab, a sandbox and a chapter’s terminal leave it alone', async () => {
@@ -54,7 +54,7 @@ test('a learner sees a disaster, survives it, and finds the same shop after othe
     await expect(page.locator('.xterm').first()).toBeVisible(SLOW);
 
     await page.goto(`./#lab=${SHOP_LAB}`);
-    await expect(survival).toHaveText('It survives 1 of 10 disasters.', SLOW);
+    await expect(survival).toHaveText('It survives 1 of 10 faults.', SLOW);
     await shop.enter({ machine: 'node1', command: 'pcs status' });
     expect(await student.screen('node1')).toContain('Cluster name: shop');
     await student.waitUntilSaved();
@@ -64,7 +64,7 @@ test('a learner sees a disaster, survives it, and finds the same shop after othe
     await page.goto('./favicon.svg');
     await page.route(/worker/, () => {});
     await page.goto('./#home');
-    await expect(page.getByText('It survives 1 of 10 disasters.')).toBeVisible();
+    await expect(page.getByText('It survives 1 of 10 faults.')).toBeVisible();
     await expect(page.locator('.tile')).toHaveCount(10);
     await expect(page.getByRole('link', { name: 'Split brain and fencing' })).toHaveAttribute('href', '#track');
     await page.screenshot({ path: info.outputPath('home.png') });
@@ -78,7 +78,7 @@ test('an unfinished shop gives a runbook, and earns part of the points', async (
   await shop.test();
 
   await shop.panel.getByRole('button', { name: 'Your runbook' }).click();
-  await expect(page.getByRole('dialog')).toContainText('survived the first disaster', SLOW);
+  await expect(page.getByRole('dialog')).toContainText('survived the first fault', SLOW);
   await expect(page.getByRole('dialog').locator('pre')).toContainText('node1# pcs cluster setup shop');
   await page.keyboard.press('Escape');
 

@@ -54,7 +54,7 @@ for (const host of ['127.0.0.1', PLAIN_HOST]) {
     expect(await first.type('ls', 'node1')).toContain('two');
     await finish(page);
     await expectText(page, 'Grade: 2 / 3');
-    await expectText(page, 'You have no sitting left.');
+    await expectText(page, 'You have no attempts left.');
     expect(await accessibilityProblems(page)).toEqual([]);
 
     await page.goto(new URL(`#${packLink(EXAM)}`, page.url()).href);
@@ -182,7 +182,7 @@ for (const host of ['127.0.0.1', PLAIN_HOST]) {
     for (const text of ['Time is up.', 'This exam has closed.', 'Grade: 1 / 3']) await expectText(second.page, text);
 
     await exam.change({ kind: 'allow-sitting', student: exam.member.id, number: 2 });
-    await enter(second, 'Begin another sitting');
+    await enter(second, 'Begin another attempt');
     expect(await second.type('ls one', 'node1')).toContain('No such file');
   });
 

@@ -115,12 +115,12 @@ test('a course takes an exam by its link, and the gradebook shows a second sitti
       await page.getByRole('dialog').locator('[type="submit"]').click();
     }
     await handInBlank(own, 'Begin the exam');
-    await expect(own.getByText('You have no sitting left.')).toBeVisible(SLOW);
+    await expect(own.getByText('You have no attempts left.')).toBeVisible(SLOW);
 
     await page.getByRole('button', { name: 'Details' }).click();
     await page.getByRole('button', { name: 'Allow a new sitting' }).click();
     await page.getByRole('dialog').last().locator('[type="submit"]').click();
-    await handInBlank(own, 'Begin another sitting');
+    await handInBlank(own, 'Begin another attempt');
 
     await page.keyboard.press('Escape');
     await show(page, 'Gradebook');

@@ -30,10 +30,10 @@ export const MESSAGES = {
     en: `Because of this line, these orders are gone from all of the service's copies: ${orders}.`,
   }),
   searching: { ko: '입력한 명령을 살펴보고 있습니다…', en: 'Looking at your commands…' },
-  repairing: { ko: '다음 힌트의 명령을 시험하고 있습니다…', en: "Trying the next hint's command…" },
+  repairing: { ko: '다음 힌트의 명령을 실행해 보고 있습니다…', en: "Trying the next hint's command…" },
   nothingFails: {
     ko: '선택 질문을 제외한 모든 목표를 달성했고 테스트도 통과합니다.',
-    en: 'Every goal is met, optional questions aside, and every trial is passed.',
+    en: 'Every goal is met, optional questions aside, and every test is passed.',
   },
   unfinishedJob: (machine: string, command: string): Translated => ({
     ko: `${machine}에서 백그라운드 작업이 아직 실행 중이며, 남은 부분은 채점에 포함되지 않았습니다: ${command}`,

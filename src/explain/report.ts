@@ -8,7 +8,7 @@ import { MESSAGES } from './messages';
 const LABELS = {
   goal: { ko: '달성하지 못한 목표', en: 'Goal not met' },
   optional: { ko: '달성하지 못한 선택 목표', en: 'Optional goal not met' },
-  trial: { ko: '실패한 테스트', en: 'Failed trial' },
+  trial: { ko: '실패한 테스트', en: 'Failed test' },
   seen: { ko: '관찰', en: 'Seen' },
   cause: { ko: '원인', en: 'Cause' },
   hint: { ko: '힌트', en: 'Hint' },

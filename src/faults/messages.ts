@@ -43,9 +43,9 @@ export const presetMessages: Readonly<Record<PresetName, Catalog<Label>>> = {
     ko: { name: '느린 디스크', what: '이 노드의 리소스 작업이 30초씩 더 걸려 타임아웃될 수 있습니다.' },
   },
   random: {
-    en: { name: 'Fault of the day', what: 'A surprise fault for you to diagnose. It is the same for everyone today.' },
+    en: { name: 'Random fault', what: 'Find out for yourself what has failed. It is the same for everyone today.' },
     ko: {
-      name: '오늘의 장애',
+      name: '무작위 장애',
       what: '어떤 장애인지 직접 진단해 보십시오. 같은 날에는 누구에게나 같은 장애가 나옵니다.',
     },
   },

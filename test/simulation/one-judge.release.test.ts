@@ -154,7 +154,7 @@ test.for(RARE_CASES)(
       const { isWorse, detail } = await judgeUnder(kind, start, world);
       if (!isWorse) return;
       // A promise also fails if there is nothing to try it on, which would say nothing about this kind.
-      if (detail.en.includes('The test ran the scenario ')) broken++;
+      if (detail.en.includes('This happened in the test ')) broken++;
       // A promise is tried again after a restart of all machines, which may be what breaks it.
       expect(await someScenario(world, isListed, [kind, 'cold-restart']), detail.en).toBe(true);
     });

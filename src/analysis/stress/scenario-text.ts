@@ -2,8 +2,8 @@ import type { Translated } from '../../text/translated';
 
 /** The sentence that follows what a test has seen, and says in which scenario. */
 export const scenarioText = ({ ko, en }: Translated): Translated => ({
-  ko: `“${ko}” 시나리오를 테스트했습니다.`,
-  en: `The test ran the scenario “${en}”.`,
+  ko: `“${ko}” 테스트에서 일어난 일입니다.`,
+  en: `This happened in the test “${en}”.`,
 });
 
 export const switchedOnText = (machines: readonly string[]): Translated => ({

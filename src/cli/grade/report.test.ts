@@ -51,7 +51,7 @@ test('a failed trial comes first with what happened, and the passed ones are cou
     '      Cluster name: duo',
     '      web Stopped',
     '  ✓ 2 tests passed',
-    '    1 disaster had nothing to hit',
+    '    1 fault had nothing to hit',
     '',
   ]);
   expect(JSON.parse(jsonLine(row!, 'en')).exam.at(-1)).toEqual({ id: 'D', verdict: 'unneeded' });

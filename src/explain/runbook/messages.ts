@@ -9,7 +9,7 @@ const en = {
   passes: "Played on the lab's start in the simulator, these lines and your answers pass the lab.",
   fails: "Played on the lab's start in the simulator, these lines alone do not pass the lab.",
   survives: (disasters: readonly string[]) =>
-    `Played on the lab's start in the simulator, these lines survive the following disasters, but not the next: ${disasters.join('; ')}`,
+    `Played on the lab's start in the simulator, these lines survive the following faults, but not the next: ${disasters.join('; ')}`,
   missing: (goal: string) => `Not reached: ${goal}`,
   keys: (typed: string) => `The next command asks for input. You typed: ${typed}`,
   hasExperiments:

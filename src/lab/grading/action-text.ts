@@ -92,7 +92,7 @@ function faultText(fault: Fault): Translated {
       };
     case 'preset': {
       const name = [fault.preset, fault.machine].filter(Boolean).join(', ');
-      return { ko: `장애 시나리오를 실행했습니다: ${name}`, en: `A preset fault was injected: ${name}.` };
+      return { ko: `미리 정의된 장애를 일으켰습니다: ${name}`, en: `A preset fault was injected: ${name}.` };
     }
     case 'heal':
       return { ko: '모든 장애를 해제했습니다.', en: 'All faults were cleared.' };

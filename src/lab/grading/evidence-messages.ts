@@ -9,7 +9,7 @@ const en = {
   client: 'What the client saw',
   noStatus: 'No node runs Pacemaker in that copy.',
   passed: (count: number) => (count === 1 ? '1 test passed' : `${count} tests passed`),
-  unneeded: (count: number) => `${count === 1 ? '1 disaster' : `${count} disasters`} had nothing to hit`,
+  unneeded: (count: number) => `${count === 1 ? '1 fault' : `${count} faults`} had nothing to hit`,
 };
 
 const ko: typeof en = {

@@ -32,8 +32,8 @@ const HELPED = {
 };
 const WEAKENED = { ko: '수리하면서 새로 생긴 약점이 있습니다.', en: 'Your repair has added a weakness.' };
 const HIDDEN = {
-  ko: '시나리오는 모두 전처럼 견뎠지만, 정상일 때는 없던 약점이 설정에 남아 있습니다. 어디인지는 힌트에서 볼 수 있습니다.',
-  en: "Every scenario went as well as before, but the configuration still has a weakness that the healthy cluster didn't have. A hint shows where.",
+  ko: '테스트는 모두 전처럼 견뎠지만, 정상일 때는 없던 약점이 설정에 남아 있습니다. 어디인지는 힌트에서 볼 수 있습니다.',
+  en: "Every test went as well as before, but the configuration still has a weakness that the healthy cluster didn't have. A hint shows where.",
 };
 
 /** No scenario shows these. */
@@ -98,8 +98,8 @@ async function tried(world: World): Promise<Told> {
   const rules = reviewCluster(baseline.world).rules.length;
   return {
     detail: {
-      ko: `시나리오 ${scenarios}개와 규칙 ${rules}개로 확인한 결과, 정상일 때보다 나빠진 것이 없습니다.`,
-      en: `${scenarios} scenarios and ${rules} rules found nothing worse than in the healthy cluster.`,
+      ko: `테스트 ${scenarios}개와 규칙 ${rules}개로 확인한 결과, 정상일 때보다 나빠진 것이 없습니다.`,
+      en: `${scenarios} tests and ${rules} rules found nothing worse than in the healthy cluster.`,
     },
   };
 }

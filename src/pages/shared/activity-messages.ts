@@ -7,7 +7,7 @@ const en = {
 
 const ko: typeof en = {
   day: (number) => `${number}일차`,
-  kinds: { chapter: '읽기', lab: '실습', task: '과제', drill: '드릴', exam: '시험' },
+  kinds: { chapter: '장', lab: '실습', task: '과제', drill: '드릴', exam: '시험' },
 };
 
 export const activityMessages: Catalog<typeof en> = { en, ko };

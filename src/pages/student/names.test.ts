@@ -3,12 +3,15 @@ import { expect, test } from 'vitest';
 /** Each name, and what the same thing must no longer be called. docs/students/README.md explains the names. */
 const RETIRED = {
   course: /\btracks?\b|tutorial|your skills|ten-minute|(recommended|lecture) order|트랙|튜토리얼|내 역량|10분 복습/i,
-  lab: /\bexercises?\b|guided|challenge mode|연습 ?문제|(안내|도전) 모드/i,
+  lab: /\bexercises?\b|guided|puzzle|challenge mode|연습 ?문제|(안내|도전) 모드/i,
+  fault: /disaster|of the day|재난|오늘의 장애/i,
+  test: /\btrials?\b|테스트 항목/i,
   drill: /troubleshoot\b|hidden fault|drill set|문제 해결|숨은 결함/i,
-  exam: /(practical|mock) exam|\bpapers?\b|실기 시험|모의 ?시험|문제지/i,
+  exam: /(practical|mock) exam|\bpapers?\b|\bsittings?\b|실기 시험|모의 ?시험|문제지/i,
   sandbox: /practice cluster|live demo|workspace|\bworlds?\b|연습용 클러스터|라이브 데모|작업 화면|실습 환경/i,
   backup: /open saved work|저장한 작업 열기/i,
   'stress test': /more faults|다른 장애도 시험/i,
+  shop: /상점/,
   skill: /any topic|모든 주제/i,
   result: /\breviews?\b|debrief|해설/i,
 };
@@ -36,6 +39,13 @@ const textsWith = (pattern: RegExp) =>
 test.each(Object.entries(RETIRED))("the learner's messages have one name for the %s", (name, retired) => {
   expect(textsWith(new RegExp(name))).not.toEqual([]);
   expect(textsWith(retired)).toEqual([]);
+});
+
+test('only the stress test speaks of scenarios, and only a lab has a next step', () => {
+  const foldersWith = (pattern: RegExp) => new Set(textsWith(pattern).map(({ path }) => path.split('/')[1]));
+
+  expect(foldersWith(/scenario|시나리오/i)).toEqual(new Set(['stress']));
+  expect(foldersWith(/next step|다음 단계/i)).toEqual(new Set(['stepped']));
 });
 
 test('only the panels that show Booth speak of tickets', () => {

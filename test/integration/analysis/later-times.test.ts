@@ -31,7 +31,7 @@ async function laterResults(world: World) {
 test('a fence device that is banned at night fails a promise and the stress test', async () => {
   const world = await pairAfter(FENCE_BAN);
   expect(await verdictOn(world, 'freeze')).toMatch(
-    /ran the scenario “The date condition of .* 02:00.* → node1 freezes/,
+    /happened in the test “The date condition of .* 02:00.* → node1 freezes/,
   );
   expect((await laterResults(world)).map(({ verdict }) => verdict)).toContain('failed');
 });

@@ -61,7 +61,7 @@ describe('a node hangs, its fence device has the wrong name for it, and the serv
       'cause-1 passed',
       'cause-2 failed',
     ]);
-    expect(faults[0]?.detail.en).toMatch(/doesn't come back\. The test ran the scenario “.* is killed”\.$/);
+    expect(faults[0]?.detail.en).toMatch(/doesn't come back\. This happened in the test “.* is killed”\.$/);
     expect((await hintFor(lab, fenced, null, LAST_HINT_STEP))?.type?.text).toContain('op add');
 
     // After a reload, the lab is read again and nothing of its set-up is in memory.

@@ -24,7 +24,7 @@ test('the proof fails for a lab that passes anything', SLOW, async () => {
   expect(await solutionAfterSharedDevice({ goals: [], exam: [] })).toMatchObject({
     passes: true,
     told: ['false-fencing'],
-    untold: ["web doesn't come back. The test ran the scenario “node2 loses power”."],
+    untold: ["web doesn't come back. This happened in the test “node2 loses power”."],
   });
 });
 

@@ -182,7 +182,7 @@ export const MESSAGES = {
     en: 'The shop kept closing and opening, so the outcome is not judged.',
   },
   impossible: { ko: '이 장애는 시뮬레이션하지 못했습니다.', en: 'This fault could not be simulated.' },
-  unfinished: { ko: '테스트를 끝내지 못했습니다.', en: 'The trial could not be finished.' },
+  unfinished: { ko: '테스트를 끝내지 못했습니다.', en: 'The test could not be finished.' },
   notSimulated: (what: string): Translated => ({
     ko: `페일오버의 결과를 바꿀 수 있는 설정이 시뮬레이션되지 않아 판정하지 않았습니다: ${what}.`,
     en: `The outcome is not judged, because ${what} could decide a failover and is not simulated.`,
@@ -205,7 +205,7 @@ export const MESSAGES = {
   },
   unneeded: {
     ko: '지금 실행 중인 쇼핑몰에는 이 장애를 일으킬 대상이 없습니다. 나머지 장애를 모두 견디면 점수를 받습니다.',
-    en: 'As it runs now, the shop has nothing that this disaster could hit. It earns its points once all the others are survived.',
+    en: 'As it runs now, the shop has nothing that this fault could hit. It earns its points once all the others are survived.',
   },
   kept: (trials: number): Translated => ({
     ko: `모두 ${trials}차례의 테스트에서 확정된 주문을 하나도 잃지 않았습니다.`,

@@ -56,7 +56,7 @@ test('a goal that does not outlast a restart is named with its command', async (
     judged('ready', `node1-2# touch ${path}`, LASTS, `succeeds: node1-2# test -e ${path}`);
   expect((await marking('/etc/mark')).verdict).toBe('passed');
   expect((await marking('/run/mark')).detail.en).toBe(
-    'On node1, “test -e /run/mark” fails (exit status 1). This goal is no longer met: “G” The test ran the scenario “all machines restart”.',
+    'On node1, “test -e /run/mark” fails (exit status 1). This goal is no longer met: “G” This happened in the test “all machines restart”.',
   );
 });
 

@@ -7,7 +7,7 @@ const en = {
   passes:
     'On fresh machines these commands of yours passed the lab again. A mistake that you never undid is still there, so read each line before you use it on real machines.',
   survives: (count: number) =>
-    `On fresh machines these commands of yours survived ${count === 1 ? 'the first disaster' : `${count} disasters`}, but not the next. Read each line before you use it on real machines.`,
+    `On fresh machines these commands of yours survived ${count === 1 ? 'the first fault' : `${count} faults`}, but not the next. Read each line before you use it on real machines.`,
   incomplete:
     'On fresh machines these commands alone did not pass the lab. Work that was not typed, such as forms in the browser, is missing.',
   empty: 'No runbook could be made. Work that was opened from a file may come without its commands.',

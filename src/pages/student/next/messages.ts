@@ -1,7 +1,7 @@
 import type { Catalog } from '../../../text/translated';
 
 const en = {
-  heading: 'Next step',
+  heading: 'Up next',
   start: 'Start',
   resume: 'Continue',
   toQuestions: 'Go to the questions',
@@ -25,7 +25,7 @@ const en = {
     track: () => 'It is the next lab on split brain and fencing.',
     sameSubject: (subject: string) => `It is another lab on “${subject}”.`,
     newShop: () => 'This cluster is your own. You will come back to it throughout the course.',
-    ownShop: () => 'You now know enough for your shop’s next disaster.',
+    ownShop: () => 'You now know enough for your shop’s next fault.',
     scheduled: (day: string) => `Your instructor has planned it for ${day}.`,
     mistake: (chapter: string) => `You didn’t solve one like this on your own. “${chapter}” covers it.`,
     failedTask: () => 'That attempt didn’t pass. Read the section that teaches it, then try a newly drawn one.',
@@ -43,7 +43,7 @@ const en = {
 export type Reason = keyof typeof en.reasons;
 
 const ko: typeof en = {
-  heading: '다음 단계',
+  heading: '다음 학습',
   start: '시작하기',
   resume: '이어서 하기',
   toQuestions: '문제로 가기',
@@ -71,7 +71,7 @@ const ko: typeof en = {
     scheduled: (day) => `강사가 정한 ${day} 일정입니다.`,
     mistake: (chapter) => `지난번에 혼자 해결하지 못한 유형입니다. “${chapter}” 장에서 다룹니다.`,
     failedTask: () => '지난 과제를 통과하지 못했습니다. 설명을 다시 읽고, 새로 뽑은 과제를 풀어 보십시오.',
-    secondChance: () => '단원을 마치려면 힌트 없이 풀어야 합니다. 새로 뽑아 한 번 더 도전합니다.',
+    secondChance: () => '단원을 마치려면 힌트 없이 풀어야 합니다. 새로 뽑아 한 번 더 풀어 봅니다.',
     missedQuestions: () => '지난번에 틀린 문제가 있습니다.',
     dueQuestions: () => '전에 푼 문제를 아직 기억하는지 확인합니다.',
   },

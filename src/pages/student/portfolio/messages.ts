@@ -43,7 +43,7 @@ const en = {
     },
     take: 'Switch to that attempt',
   },
-  next: 'Go to your next step',
+  next: 'See what is up next',
 };
 
 const ko: typeof en = {
@@ -90,7 +90,7 @@ const ko: typeof en = {
     },
     take: '그 시도로 바꾸기',
   },
-  next: '다음 단계로 이동',
+  next: '다음 학습으로 이동',
 };
 
 export const portfolioMessages: Catalog<typeof en> = { en, ko };

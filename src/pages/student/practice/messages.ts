@@ -30,7 +30,7 @@ const en = {
     skills: (chosen: number) => (chosen === 0 ? 'Choose the skills' : `Choose the skills (${chosen} chosen)`),
     anySkill: 'Any skill',
     length: 'Length',
-    drawn: 'You get several tasks and one repair, without hints. Your cluster is graded after a restart and a crash.',
+    drawn: 'You get several tasks and one drill, without hints. Your cluster is graded after a restart and a crash.',
     fixed:
       'You build a whole cluster and its shared storage, always with the same tasks. It is graded after a restart.',
     caveat: 'It doesn’t predict your result in a real exam.',
@@ -72,7 +72,7 @@ const ko: typeof en = {
     skills: (chosen) => (chosen === 0 ? '역량 고르기' : `역량 고르기 (${chosen}개 선택)`),
     anySkill: '모든 역량',
     length: '시간',
-    drawn: '힌트 없이 과제 여러 개를 풀고 고장 하나를 고칩니다. 재시작과 노드 장애 뒤에 채점합니다.',
+    drawn: '힌트 없이 과제 여러 개와 드릴 하나를 풉니다. 재시작과 노드 장애 뒤에 채점합니다.',
     fixed: '클러스터와 공유 스토리지를 모두 구축하며, 과제는 항상 같습니다. 재시작한 뒤에 채점합니다.',
     caveat: '실제 시험의 결과를 예측하지는 않습니다.',
     start: '시험 시작',

@@ -38,8 +38,8 @@ function show(changes: Partial<StudentExam>, change?: ToldGrade['change'], point
 
 test.each([
   ['stands', { isUndone: false }, 'This grade stays, even if you earn more.'],
-  ['is a minimum', { isUndone: false, isMinimum: true }, 'A sitting that earns more replaces this grade.'],
-  ['was undone', { isUndone: true }, 'Your best graded sitting counts.'],
+  ['is a minimum', { isUndone: false, isMinimum: true }, 'An attempt that earns more replaces this grade.'],
+  ['was undone', { isUndone: true }, 'Your best graded attempt counts.'],
 ])('a retake says what counts if a changed grade %s', (_, change, rule) => {
   show({}, { at: 0, reason: 'Void', ...change });
 
@@ -55,7 +55,7 @@ test('full points without a pass may be due to a goal or to a test', () => {
 test('during a retake, an earlier result isn’t said to await its release', () => {
   show({});
 
-  expect(screen.getByRole('region', { name: 'Sitting 1' })).toHaveTextContent('closed while you have a sitting');
+  expect(screen.getByRole('region', { name: 'Attempt 1' })).toHaveTextContent('closed while you have an attempt');
   expect(screen.queryByText(/releases it/)).toBeNull();
 });
 

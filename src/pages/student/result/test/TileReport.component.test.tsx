@@ -30,7 +30,7 @@ beforeEach(() => {
 });
 
 test('a trial that unfinished work has not failed repeats no sentence of success', () => {
-  expect(reportOf(false)).toHaveTextContent(/^This trial assumes that the goals are met, so it can’t be passed yet\.$/);
+  expect(reportOf(false)).toHaveTextContent(/^This test assumes that the goals are met, so it can’t be passed yet\.$/);
 });
 
 test('a stored tile says that it plays the changed work', () => {
