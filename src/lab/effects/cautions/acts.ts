@@ -12,6 +12,7 @@ import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { namedRanges } from '../../grading/weaknesses/firewall-probes';
 import { clustersByName } from '../cibs';
+import { clusterEffects } from '../cluster';
 import { nameIn, resourceIn } from '../fact';
 import { effectsBetween, factOf } from '../facts';
 import { permissiveParts, unprotectedMirrors, withFenceDevices } from './conditions';
@@ -23,18 +24,19 @@ const devicesIn = (world: World, machine: string) => entryOf(world.machines, mac
 
 /** The devices that got a new signature. One that any machine knew before has only been read again. */
 export function formattedDevices({ before, after, machine }: Step): string[] {
-  // Becoming Primary shows what a DRBD device already holds.
-  if (effectsBetween(before, after).some(({ key }) => /^drbd \S+ role$/.test(key))) return [];
-
   const known = Object.keys(before.machines).flatMap((name) => Object.values(devicesIn(before, name)));
   const uuids = new Set(known.map(({ signature }) => signature?.uuid));
 
-  return Object.entries(devicesIn(after, machine)).flatMap(([id, device]) => {
+  const formatted = Object.entries(devicesIn(after, machine)).flatMap(([id, device]) => {
     const { signature } = device;
     // DRBD's metadata goes beside the data.
     const isNew = signature !== undefined && signature.type !== 'drbd' && !uuids.has(signature.uuid);
     return isNew && Object.hasOwn(devicesIn(before, machine), id) ? devicePath(device) : [];
   });
+  if (formatted.length === 0) return [];
+
+  // Becoming Primary shows what a DRBD device already holds.
+  return effectsBetween(before, after).some(({ key }) => /^drbd \S+ role$/.test(key)) ? [] : formatted;
 }
 
 export function leftUnfenced({ before, after }: Step): string[] {
@@ -53,7 +55,7 @@ function deletedPrimitives({ before, after }: Step) {
 }
 
 function disabledPrimitives({ before, after }: Step) {
-  const stopped = effectsBetween(before, after).flatMap(({ subject, key, now }) =>
+  const stopped = clusterEffects(before, after).flatMap(({ subject, key, now }) =>
     key === 'meta target-role' && /^stopped$/i.test(String(now)) ? (resourceIn(subject) ?? []) : [],
   );
   // One that was created as disabled has never run.
@@ -131,7 +133,7 @@ export function movedFencingToClusterNetwork({ before, after }: Step): string[] 
 }
 
 export const removedPasswords = ({ before, after }: Step): string[] =>
-  effectsBetween(before, after).flatMap(({ subject, key, now }) =>
+  clusterEffects(before, after).flatMap(({ subject, key, now }) =>
     /^parameter \w*passw(or)?d$/.test(key) && (!now || now === 'lrm://') ? (resourceIn(subject) ?? []) : [],
   );
 
