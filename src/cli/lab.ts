@@ -69,8 +69,8 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
   const tools = chosenTools(values);
   const only = values.only && demandsOf(values.only);
-  const everyLab = [...catalogue.labs.map(({ id }) => id), ...new Set(catalogue.parts.map(({ of }) => of))];
-  const wanted = (names.length > 0 ? expandWildcards(names) : everyLab).map((name) =>
+  const everyLab = () => [...catalogue.labs, ...catalogue.steppedLabs].map(({ id }) => id);
+  const wanted = (names.length > 0 ? expandWildcards(names) : everyLab()).map((name) =>
     locate(name, catalogue, values.labs),
   );
   if (wanted.length === 0)
