@@ -7,7 +7,7 @@ import { STUDENT_FILES } from './student-guides';
 const FILES = import.meta.glob<string>(
   [
     '../../../../docs/instructors/*.md',
-    '../../../../docs/reference/{lab-yaml,lab-start,start-worlds,faults,guarantees,proof,drill-parts,limits,cli,formats}.md',
+    '../../../../docs/reference/{lab-yaml,lab-start,start-worlds,faults,guarantees,proof,drill-parts,limits,cli}.md',
     '../../../../docs/reference/{grading,checks,conditions,facts,promises,weaknesses,hints,causes,judge,review-rules}.md',
     '../../../../docs/reference/{import,proposed-goals,gradebook,class-server,sittings,drawn-exams,lms}.md',
     '../../../../docs/reference/{progress,sandbox,disasters}{,.ko}.md',

@@ -1,7 +1,9 @@
 import { useEffect } from 'react';
 import { useMessages } from '../../messages';
+import { FIRST_PAGE, manualLink } from '../../shared/manual/address';
 import { ListIcon, PlayIcon } from '../../shared/ui/icons';
 import { enterClassroom } from '../classroom/classroom';
+import { entryMessages } from '../stepped/entry-messages';
 import { WholeCourseCard } from '../stepped/WholeCourseCard';
 import { Card } from './Card';
 import { BoardIcon, ClockIcon, PencilIcon } from './icons';
@@ -9,6 +11,7 @@ import { instructorMessages } from './instructor-messages';
 
 export default function InstructorsPage() {
   const t = useMessages(instructorMessages);
+  const course = useMessages(entryMessages);
   useEffect(enterClassroom, []);
   // The single-file build has no other pages to link to.
   const hasOtherPages = location.protocol !== 'file:';
@@ -22,6 +25,13 @@ export default function InstructorsPage() {
         <Card href="#present" {...t.presenter} figure={<BoardIcon />} />
         <Card href="#follow" {...t.follow} figure={<PlayIcon />} />
       </div>
+      <h2>{course.teach}</h2>
+      <Steps steps={course.day} />
+      {hasOtherPages && (
+        <p>
+          <a href={`studio.html${manualLink({ path: FIRST_PAGE })}`}>{course.guide}</a>
+        </p>
+      )}
       <h2>{t.assignments}</h2>
       {hasOtherPages ? (
         <div className="site-cards is-wide">
@@ -33,11 +43,17 @@ export default function InstructorsPage() {
         <p className="site-lead">{t.notInFile}</p>
       )}
       <h2>{t.howTo}</h2>
-      <ol className="site-steps">
-        {t.steps.map((step) => (
-          <li key={step}>{step}</li>
-        ))}
-      </ol>
+      <Steps steps={t.steps} />
     </div>
+  );
+}
+
+function Steps({ steps }: { steps: readonly string[] }) {
+  return (
+    <ol className="site-steps">
+      {steps.map((step) => (
+        <li key={step}>{step}</li>
+      ))}
+    </ol>
   );
 }
