@@ -71,12 +71,12 @@ export const MESSAGES = {
     en: 'No command repairs this. Undo to before this line.',
   },
   undoOrReset: {
-    ko: '명령으로는 고칠 수 없습니다. 목표를 어기기 전까지 실행을 취소하거나 실습을 초기화하십시오.',
-    en: 'No command repairs this. Undo to before it happened, or reset the lab.',
+    ko: '명령으로는 고칠 수 없습니다. 목표를 어기기 전까지 실행을 취소하거나 처음부터 다시 시작하십시오.',
+    en: 'No command repairs this. Undo to before it happened, or start over.',
   },
   lostGoal: (goal: Translated): Translated => ({
-    ko: `다른 목표를 이미 어겼고, 명령으로는 고칠 수 없습니다: “${goal.ko}” 먼저 어기기 전까지 실행을 취소하거나 실습을 초기화하십시오.`,
-    en: `Another goal is broken, and no command repairs it: “${goal.en}” First undo to before that, or reset the lab.`,
+    ko: `다른 목표를 이미 어겼고, 명령으로는 고칠 수 없습니다: “${goal.ko}” 먼저 어기기 전까지 실행을 취소하거나 처음부터 다시 시작하십시오.`,
+    en: `Another goal is broken, and no command repairs it: “${goal.en}” First undo to before that, or start over.`,
   }),
   passed: { ko: '실습은 통과했습니다.', en: 'The lab is passed.' },
   look: ({ machine, text }: { machine: string; text: string }): Translated => ({

@@ -70,7 +70,7 @@ test('a lapse inside a command breaks the guard, in the page, after a reload and
   await type(engine, LAPSE, '/root/second');
   const when = readFileIfThere(engine.world.machines.node1!, '/root/when')?.trim();
   const broken = await guardOf(engine);
-  expect(broken?.reason.en).toBe(`It was gone. This happened at ${when}. Undo to before that, or reset the lab.`);
+  expect(broken?.reason.en).toBe(`It was gone. This happened at ${when}. Undo to before that, or start over.`);
 
   const stage = stageOf(engine, simulations);
   const { file } = await handIn(engine, stage, 'A', true);

@@ -31,8 +31,8 @@ export interface Advice {
 
 const PREREQUISITE = { ko: '먼저 할 일이 있습니다.', en: 'Something else comes first.' };
 const FROM_START = {
-  ko: '실습을 초기화하고 다음 과정을 재현하십시오.',
-  en: 'Reset the lab, and reproduce this run:',
+  ko: '처음부터 다시 시작한 뒤 다음 과정을 재현하십시오.',
+  en: 'Start over, and reproduce this run:',
 };
 const PERHAPS = { ko: '다음 문제와 관련이 있을 수 있습니다.', en: 'This may be related:' };
 const NO_EFFECT = {

@@ -40,8 +40,8 @@ export function breachOf(condition: string, { lab, epoch }: World): Translated |
   // In UTC, like the page's clock and the timeline.
   const time = new Date(epoch + at).toISOString().slice(11, 19);
   return {
-    ko: `${time}에 일어난 일입니다. 그 전으로 되돌리거나 실습을 초기화하십시오.`,
-    en: `This happened at ${time}. Undo to before that, or reset the lab.`,
+    ko: `${time}에 일어난 일입니다. 그 전으로 되돌리거나 처음부터 다시 시작하십시오.`,
+    en: `This happened at ${time}. Undo to before that, or start over.`,
   };
 }
 

@@ -78,8 +78,8 @@ export const REBUILDS_HINT = {
     en: 'A snapshot or a backup brings back whatever was there at the time.',
   },
   diagnosis: {
-    ko: '되살린 것을 삭제해도 인정되지 않습니다. 복원하기 전으로 되돌리거나 연습문제를 초기화한 뒤 직접 만듭니다.',
-    en: "Deleting it again doesn't count. Undo to before you restored it, or reset the exercise, and build it yourself.",
+    ko: '되살린 것을 삭제해도 인정되지 않습니다. 복원하기 전으로 되돌리거나 처음부터 다시 시작한 뒤 직접 만듭니다.',
+    en: "Deleting it again doesn't count. Undo to before you restored it, or start over, and build it yourself.",
   },
 };
 

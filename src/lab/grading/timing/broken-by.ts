@@ -40,8 +40,8 @@ const ATTEMPTS_KEPT = 16;
 
 const NO_FAULT = { ko: '아직 장애를 주입하지 않았습니다.', en: 'You have not injected a fault yet.' };
 const TOO_MANY = {
-  ko: '장애는 두 개까지 쓸 수 있습니다. 실행을 취소하거나 실습을 초기화하고 다시 시도하십시오.',
-  en: 'You have only two faults. Undo them or reset the lab, and try again.',
+  ko: '장애는 두 개까지 쓸 수 있습니다. 실행을 취소하거나 처음부터 다시 시작하십시오.',
+  en: 'You have only two faults. Undo them or start over, and try again.',
 };
 const NO_FENCING = {
   ko: '펜싱이 계속 실패하면 어떤 클러스터도 복구하지 못합니다. 펜스 장치를 복구한 뒤에도 피해가 남아야 합니다.',
