@@ -144,6 +144,10 @@ describe('connect', () => {
     expect(connect(world, 'node1', '192.168.90.120', 2224, 'tcp').kind).toBe('prohibited');
     expect(connect(world, 'node2', '192.168.90.120', 2224, 'tcp').kind).toBe('connected');
     expect(ping(world, 'node1', '192.168.90.120').kind).toBe('connected');
+    zone.ports = ['2224/udp', '5407/udp'];
+    expect(connect(world, 'node1', '192.168.90.120', 2224, 'tcp').kind).toBe('prohibited');
+    expect(connect(world, 'node1', '192.168.90.120', 5407, 'udp').kind).toBe('connected');
+    zone.ports = [];
     zone.services = ['ssh', 'high-availability'];
     expect(connect(world, 'node1', '192.168.90.120', 2224, 'tcp').kind).toBe('connected');
     expect(connect(world, 'node1', '192.168.90.120', 5407, 'udp').kind).toBe('connected');

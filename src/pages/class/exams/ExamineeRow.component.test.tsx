@@ -36,15 +36,16 @@ interface Case {
   readonly sittings: readonly Sitting[];
   readonly entries?: readonly [string, string][];
   readonly live?: LiveStudent;
+  readonly changes?: ExamOverview['changes'];
 }
 
-function show({ sittings, entries = [], live = STUDENT }: Case): void {
+function show({ sittings, entries = [], live = STUDENT, changes = [] }: Case): void {
   const title = asTranslated('Midterm');
   const exam: ExamOverview = {
     lab: 'midterm',
     title,
     isInCourse: true,
-    changes: [],
+    changes,
     sittings,
     held: [],
     begunEarlier: [],
@@ -87,6 +88,19 @@ test.each([false, true])('a retake is noted unless a better result still counts:
   show({ sittings: [COLLECTED, { ...RUNNING, id: 'second', number: 2 }], entries: [changedGrade(isMinimum)] });
 
   expect(screen.queryAllByText(/A later sitting doesn’t count/)).toHaveLength(isMinimum ? 0 : 1);
+});
+
+test.each([
+  { sat: 1, notes: 1 },
+  { sat: 2, notes: 0 },
+])('a grade that was set after $sat of two allowed sittings has $notes notes', ({ sat, notes }) => {
+  show({
+    sittings: [COLLECTED, { ...COLLECTED, id: 'second', number: 2 }].slice(0, sat),
+    entries: [changedGrade(false)],
+    changes: [{ id: 'a', lab: 'midterm', at: 0, action: { kind: 'allow-sitting', student: STUDENT.id, number: 2 } }],
+  });
+
+  expect(screen.queryAllByText(/A later sitting doesn’t count/)).toHaveLength(notes);
 });
 
 test.each([
