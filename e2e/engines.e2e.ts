@@ -118,7 +118,7 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
     await user.click('textarea');
     await user.driver.type('oak# hostnamectl set-hostname web1');
     await user.click('button', 'Import');
-    for (const next of ['Next: Set it up', 'Next: Build it', 'Confirm the plan'])
+    for (const next of ['Confirm the machines', 'Next: Set it up', 'Next: Build it', 'Confirm the plan'])
       await user.click('button:enabled', next);
     await user.see('[data-stage="done"]');
     await user.click('button', 'Files');

@@ -33,11 +33,16 @@ export class Instructor {
     return this.page.locator('[data-doubted]').filter({ has: this.step(number) });
   }
 
-  async paste(exercise: string): Promise<void> {
+  /** Confirms the nodes that the import has found, unless the test answers that question itself. */
+  async paste(exercise: string, { confirms = true } = {}): Promise<void> {
     await this.page.goto('./studio.html');
     await this.button(/^Paste an exercise/).click();
     await this.page.getByLabel('The exercise').fill(exercise);
     await this.button('Import').click();
+    if (!confirms) return;
+
+    await this.waitForNotebook();
+    await this.button('Confirm the machines').click();
   }
 
   /** Goes on to each of the named steps in turn. */

@@ -45,7 +45,7 @@ export class ScenarioAuthor {
   }
 
   waitForComparison(): Promise<void> {
-    return this.button(this.words.addFault).waitFor({ timeout: SIMULATION_MS_MAX });
+    return this.button(this.words.addCheck).waitFor({ timeout: SIMULATION_MS_MAX });
   }
 
   async writeTicket(title: string, text: string): Promise<void> {

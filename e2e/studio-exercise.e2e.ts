@@ -38,7 +38,7 @@ test('an exercise is corrected in the six steps, keeps its corrections, and is p
   await test.step('an unconfirmed plan blocks every way of handing out', async () => {
     await expect(instructor.button('Next: Choose the test')).toBeDisabled();
     await instructor.button('Files').click();
-    for (const format of ['Link', 'Zip with solutions', 'Folder']) {
+    for (const format of ['Link', 'Zip with solutions']) {
       await instructor.saveAs(format);
       await expect(page.getByRole('contentinfo')).toContainText('confirm the plan');
       await instructor.button('Close').click();
@@ -137,10 +137,10 @@ test('misreadings are corrected in the plan, without rewording', async ({ page }
   const buttonAt = (hasText: string, name: string) =>
     plan.getByRole('listitem').filter({ hasText }).getByRole('button', { name, exact: true });
 
-  await instructor.paste(MISREAD);
+  await instructor.paste(MISREAD, { confirms: false });
   await instructor.waitForNotebook();
   await expect(instructor.button('Next: Set it up')).toBeDisabled();
-  await instructor.button('Keep the names').click();
+  await instructor.button('Confirm the machines').click();
   await instructor.next('Set it up', 'Build it');
   await instructor.waitForNotebook();
   await expect(plan).toContainText('First choose how step 4 writes its file.');
@@ -231,18 +231,19 @@ const UNCOUNTED = [
   'pcs constraint location web rule score=-INFINITY pingd lt 1 or not_defined pingd\n```',
 ].join('\n\n');
 
-test('the author says how many nodes there are, and demands a value that the test left open', async ({ page }) => {
+test('the author says which nodes there are, and demands a value that the test left open', async ({ page }) => {
   test.slow();
   const instructor = new Instructor(page);
   const goals = page.getByRole('list', { name: 'Goals' });
   const dampen = instructor.panel('What the test leaves open').getByRole('checkbox', { name: /dampen/ });
 
-  await instructor.paste(UNCOUNTED);
-  await expect(page.getByText('Your text doesn’t say.')).toBeVisible({ timeout: 120_000 });
+  await instructor.paste(UNCOUNTED, { confirms: false });
+  await expect(page.getByText('may have missed a node')).toBeVisible({ timeout: 120_000 });
   await expect(instructor.button('Next: Set it up')).toBeDisabled();
   await expectAccessible(page);
 
-  await instructor.button('Two: node1 and node2').click();
+  await page.getByLabel('Which machines are the nodes?').fill('node1, node2');
+  await instructor.button('Confirm the machines').click();
   await instructor.next('Set it up', 'Build it');
   await instructor.waitForNotebook();
   await instructor.next('Choose the test');

@@ -86,7 +86,7 @@ test('recorded lines and faults outlive a reload, and a step is redone without t
   await author.button('Cut the link').click();
   await expect(author.button('Test')).toHaveAttribute('aria-pressed', 'true');
   await expect(author.lines('damage').last()).toContainText('node1 – node2');
-  await expect(author.button('Make it part of the damage')).toBeVisible();
+  await expect(page.getByText('This fault will be proposed as a test.')).toBeVisible();
 
   await page.reload();
   await expect(author.lines('damage')).toContainText(['touch slip', 'disable website', 'Cut the link']);
@@ -131,7 +131,10 @@ test('a fault is watched and added, and edits in Files are kept, also in a zip',
 
   const common = await rows.count();
   await author.button('Add another fault').click();
+  await author.button('Faults').click({ timeout: 60_000 });
   await author.button('Kill corosync').click();
+  await expect(author.lines('repair')).toHaveCount(2);
+  await author.next('test');
   await expect(rows).toHaveCount(common + 1, { timeout: 120_000 });
   await author.waitForComparison();
 

@@ -98,10 +98,6 @@ test('the editor completes a goal from schema and world, and marks a mistake in 
 });
 
 test('drafts outlive a reload and a second tab, and come back from zip, link and folder', async ({ page, context }) => {
-  // The origin private file system stands in for the folder that a user would pick.
-  await page.addInitScript(() => {
-    window.showDirectoryPicker = () => navigator.storage.getDirectory();
-  });
   const instructor = new Instructor(page);
   const preview = instructor.panel('Preview');
   await instructor.startDraft();
@@ -114,15 +110,6 @@ test('drafts outlive a reload and a second tab, and come back from zip, link and
   await other.page.close();
   await page.reload();
   await expect(preview).toContainText('Mine');
-
-  await instructor.saveAs('Folder');
-  await expect(page.locator('.notice')).toContainText(/lab-\w{6}/);
-  const [id = ''] = /lab-\w{6}/.exec(await page.locator('.notice').innerText()) ?? [];
-  const written = await page.evaluate(async (name) => {
-    const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle(name);
-    return (await (await folder.getFileHandle('en.md')).getFile()).text();
-  }, id);
-  expect(written).toBe('# A new lab\nMine');
 
   const link = await instructor.link({ withSolutions: true });
   const [zip] = await Promise.all([page.waitForEvent('download'), instructor.saveAs('Zip with solutions')]);
@@ -214,7 +201,7 @@ test('a dialog copies its link without the clipboard API, as on plain HTTP', asy
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(link);
 });
 
-test('a pasted exercise is corrected, becomes a lab, and the author overrules a verdict', async ({ page }) => {
+test('a pasted exercise is corrected, and becomes a lab that is proved in Files', async ({ page }) => {
   const instructor = new Instructor(page);
   const exercise = [
     '# Open <img src=x> the port',
@@ -247,8 +234,4 @@ test('a pasted exercise is corrected, becomes a lab, and the author overrules a 
   await expect(instructor.panel('Preview').locator('[lang]')).toContainText('Your task on web1');
   await expect(instructor.panel('Preview').locator('[lang]')).not.toContainText('firewall-cmd');
   expect(await instructor.prove()).toBe(true);
-
-  await page.getByRole('button', { name: 'It should fail' }).click();
-  await expect(instructor.editor).toContainText('--add-port=80/tcp');
-  expect(await instructor.prove()).toBe(false);
 });

@@ -236,10 +236,6 @@ export const ASSUMED = {
     ko: `본문에 필요하지만 이름이 없는 머신을 추가했습니다: ${names}`,
     en: `The text needs machines that it doesn't name: ${names}.`,
   }),
-  nodes: (names: string) => ({
-    ko: `본문에 노드 수가 없어 다음 노드가 있다고 가정했습니다: ${names}. 두 노드라면 본문에 그렇게 씁니다.`,
-    en: `The text doesn't say how many nodes there are, so these are assumed: ${names}. If there are two, say so.`,
-  }),
   addresses: (names: string) => ({
     ko: `본문에 주소가 없는 머신에는 빈 주소를 배정했습니다: ${names}`,
     en: `Free addresses were chosen for ${names}.`,

@@ -34,6 +34,12 @@ function startOf(world: string | undefined, count: ReturnType<typeof tally>) {
   return { site: { file: world, text: contentOf('lab.yaml', readFileSync(world)) } };
 }
 
+function nodesOf(list: string | undefined): string[] | undefined {
+  if (list === undefined) return undefined;
+  if (/^[a-z][a-z\d-]*(,[a-z][a-z\d-]*)*$/.test(list)) return [...new Set(list.split(','))];
+  throw new CliError('--nodes takes names in lower case with commas between them, such as web1,web2');
+}
+
 /** The author may have edited what an earlier import wrote. A name that ends in `~` is no part of a lab. */
 function backUpOutdated(folder: string, files: LabFiles): string[] {
   const right = existsSync(join(folder, 'right')) ? readdirSync(join(folder, 'right')) : [];
@@ -61,6 +67,7 @@ export async function importLab(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     output: { type: 'string', short: 'o' },
     world: { type: 'string' },
+    nodes: { type: 'string' },
     tasks: { type: 'boolean', default: false },
     ...LANGUAGE,
   });
@@ -86,6 +93,7 @@ export async function importLab(args: readonly string[]): Promise<number> {
         id,
         find,
         ...startOf(values.world, count),
+        nodes: nodesOf(values.nodes),
         asTasks: values.tasks,
         onSite: (description) => print(`${t.machines}\n${description.trimEnd().replace(/^/gm, '  ')}`),
         onProgress: (progress) => showProgress(progressText(progress)[language]),
@@ -102,6 +110,8 @@ export async function importLab(args: readonly string[]): Promise<number> {
 
     const explicit = join(folder, EXERCISE_FILE);
     const exercise = readExplicit(files[EXERCISE_FILE] ?? '');
+    const { invented, nodes = [] } = exercise.settings;
+    if (invented) print(`  note ${t.doubtedNodes(nodes.join(','))}`);
     for (const note of planNotes(exercise, explicit)) print(`  note ${problemText(note, language)}`);
 
     const questions = openQuestions(exercise, explicit);

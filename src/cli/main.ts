@@ -74,7 +74,7 @@ Exits with 0, and with 2 for bad input.
     synopsis: [
       'lab list [--labs DIR] [--json]',
       'lab new FOLDER [--template NAME]',
-      'lab import FILE [--output FOLDER] [--world NAME|FILE.yaml] [--tasks]',
+      'lab import FILE [--output FOLDER] [--world NAME|FILE.yaml] [--nodes NAMES] [--tasks]',
       'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--step IDS] [--all-mutants] [--strict] [--json]',
       'lab explain ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
       'lab changes ID|FOLDER|ZIP SCRIPT|RESULT [--labs DIR] [--student NAME] [--tools NAME] [--json]',
@@ -103,6 +103,7 @@ changes lists the lasting changes of a script or result that neither the lab's t
   --output FILE    the zip; default ID-student.zip. For import, the new folder; default the file's name
   --world NAME     plays the imported exercise on that start world's machines; by default it gets its own,
                    which FILE.yaml can describe
+  --nodes NAMES    the imported exercise's nodes, with commas between them
   --tasks          hides the imported commands that change something from students
   --link PAGE      prints a link to the page at that address, with the lab in it
   --no-student-edition

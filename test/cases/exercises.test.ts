@@ -20,7 +20,19 @@ const FOLDER = 'test/cases/exercises';
 const ATTEMPTS = 'test/cases/exercise-attempts';
 const course = labCatalogue();
 const find = (id: string) => course.lab(id);
-const imported = (text: string, file = 'a.md') => importExercise({ file, text }, { id: 'imported', find });
+
+/** The authors' answers, where only a sentence tells which nodes there are. */
+const NODES: Readonly<Record<string, string[]>> = {
+  'indented-crlf.md': ['node1', 'node2'],
+  'own-unit.md': ['tern1', 'tern2'],
+  'prepare-ko.txt': ['db01', 'db02'],
+  'repeat.md': ['nodea', 'nodeb', 'nodec'],
+  'strikes.md': ['tern', 'gull'],
+  'two-dns.md': ['ash', 'birch', 'cedar'],
+};
+
+const imported = (text: string, file = 'a.md') =>
+  importExercise({ file, text }, { id: 'imported', find, nodes: NODES[file] });
 
 /** What the card of a wrong attempt has seen. These attempts are other commands, and have no slip. */
 const FINDINGS: Readonly<Record<string, RegExp>> = {
@@ -220,16 +232,16 @@ test.each([
 );
 
 test.each([
-  ['If the failover fails, ask for help.', false],
-  ['For now, the failover will fail.', true],
+  ['', false],
+  ['---\nquorate:\n  broken: [failover]\n---\n', true],
 ])(
-  'a service that only one node can serve, after %j, is accepted: %s',
+  'a service that only one node can serve, with the front matter %j, is accepted: %s',
   { ...RELEASE_ONLY, timeout: 300_000 },
-  async (sentence, isAccepted) => {
+  async (head, isAccepted) => {
     const text = readFileSync(`${FOLDER}/other-port-ko.txt`, 'utf8').replace(' (maru2에서도 똑같이 실행)', '');
-    const { files, problems, notes } = await imported(`${text}\n${sentence}\n`);
+    const { files, problems, notes } = await imported(`${head}${text}\nFor now, the failover will fail.\n`);
 
-    expect(notes[0]?.message.en).toMatch(/^these were not typed on maru2: .*semanage/);
+    expect(notes.map(({ message }) => message.en).join('\n')).toMatch(/^these were not typed on maru2: .*semanage/m);
     expect(problems.map(({ line, message }) => `${line}: ${message.en}`)).toEqual(
       isAccepted ? [] : [expect.stringMatching(/^5: the failover doesn't work.* maru2 failed to serve shop/)],
     );

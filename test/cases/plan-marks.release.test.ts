@@ -20,9 +20,14 @@ test('worker.md has a mark on each misreading, and on nothing else', async () =>
   ]);
 });
 
-test('clone-crm.md has marks only on the commands in its sentences that change something', async () => {
+test('clone-crm.md has a mark on each guess', async () => {
   expect(await marksIn(read('clone-crm.md'))).toEqual([
+    'machines: apt update && apt install nginx',
+    'machines: systemctl disable --now nginx',
+    'machines: hostname > /var/www/html/index.html',
+    'gap: Now do the same on the other node.',
     'run: crm resource move p_ip birch',
+    'shown: crm status',
     'shown: crm resource clear p_ip',
     'shown: crm configure erase',
   ]);

@@ -21,8 +21,6 @@ export interface StepResult {
   readonly script?: readonly string[];
   /** The index of an earlier step whose change it undoes or replaces. Only a plan that awaits confirmation has it. */
   readonly undoes?: number;
-  /** It is only shown by a guess, and would change nothing if it ran. */
-  readonly wouldOnlyLook?: boolean;
   /** The step's reading, with what playing it has decided. */
   readonly reading: Reading;
 }

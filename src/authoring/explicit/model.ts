@@ -91,7 +91,7 @@ export interface Settings {
   readonly world?: string;
   /** The machines among which `any`, `active` and `standby` choose. */
   readonly nodes?: readonly string[];
-  /** The machines' names that the import made up, until the author accepts them. */
+  /** The nodes that the import found and the names that it made up, until the author accepts them. */
   readonly invented?: readonly string[];
   /** Some step was guessed since the author last confirmed the plan. */
   readonly unconfirmed?: boolean;

@@ -12,31 +12,16 @@ const block = (machines: string) => `\`\`\`sh ${machines} ask=machine\nuseradd k
 const marksOf = (...parts: string[]) => planMarks(exerciseOf(...parts), []).steps;
 
 test.each([
-  ['On the two licensed nodes, add the account:', ALL],
-  ['On both nodes:', ALL],
   ['On every node except ash:', ALL],
-  ['The nodes are oak, elm and ash. Add the account where the worker may run:', ALL],
-  ['On oak and elm:', ALL],
-  ['Add the account:', ALL],
-  ['Add the account:', 'oak'],
+  ['On all three nodes:', ALL],
+  ['On oak we are done. Now add the account of the database:', 'oak'],
   ['라이선스가 있는 두 노드에서 계정을 만듭니다.', ALL],
-])('the machines of "%s" are a guess if they are %s', (words, machines) => {
+])('machines that are read from "%s" are marked', (words, machines) => {
   expect(marksOf(words, block(machines))).toEqual([['machines']]);
 });
 
-test.each([
-  ['On all three nodes:', ALL],
-  ['On oak and `elm`, add the account:', 'oak,elm'],
-  ['## On the server elm', 'elm'],
-  ['모든 노드에서 계정을 만듭니다.', ALL],
-])('"%s" states %s', (words, machines) => {
-  expect(marksOf(words, block(machines))).toEqual([[]]);
-});
-
-test('stated machines hold until the next numbered step', () => {
-  const marks = marksOf('1. On elm:', block('elm'), 'and then:', block('elm'), '2. Go on:', block('elm'));
-
-  expect(marks).toEqual([[], [], ['machines']]);
+test('machines that the fence states are not marked', () => {
+  expect(marksOf('Add the account:', '```sh oak\nuseradd kim\n```')).toEqual([[]]);
 });
 
 function gapsAfter(machines: string, ...parts: string[]): string[] {
@@ -51,17 +36,10 @@ test('a paragraph among the steps is a gap, unless it plainly asks for no work',
   expect(gapsAfter('oak', ...others, 'Add lee too.')).toEqual(['Add lee too.']);
 });
 
-test('a request to repeat is a gap, unless all of it is played', () => {
-  expect(gapsAfter(ALL, 'Repeat on the other nodes.')).toEqual([]);
-  expect(gapsAfter('oak', 'Repeat on the other nodes.')).toHaveLength(1);
-  expect(gapsAfter(ALL, 'Repeat on the other licensed node.')).toHaveLength(1);
-  expect(gapsAfter(ALL, 'Repeat on the other nodes, but with lee.')).toHaveLength(1);
-});
+test('a command in a sentence is marked, whether it is played or shown', () => {
+  const marks = marksOf('Add `useradd kim`<!-- sh oak ask=run -->.', 'Not `id kim`<!-- sh oak show ask=run -->.');
 
-test('a command in a sentence is marked, unless a list gives it plainly', () => {
-  const command = '`useradd kim`<!-- sh oak ask=run -->';
-
-  expect(marksOf(`- Add kim: ${command}`, `Some use ${command} for that.`)).toEqual([[], ['run']]);
+  expect(marks).toEqual([['run'], ['shown']]);
 });
 
 test('a step that changes something under an optional heading is marked', () => {

@@ -70,10 +70,6 @@ export function isInstruction(before: string, command: string, after: string): b
 /** Whether the list or table that some prose ends in gives no steps. */
 export const isForReference = (prose: string): boolean => OFFERING_LIST.test(prose) || REFERENCE_ROW.test(prose);
 
-/** "If you have no fence device, …" holds for a cluster that the text builds without one. */
-export const isNeededHere = (command: string, text: string): boolean =>
-  command.includes('stonith-enabled=false') && text.includes('cluster setup') && !/stonith (create|sbd)/.test(text);
-
 /** What the prose around a block says about it. */
 export function blockAside(before: string, after: string): Aside | undefined {
   const paragraph =

@@ -1,15 +1,12 @@
 /** Recognises what a text has typed into the crm shell. */
 
+import type { Opened } from './dialogues';
+
 const PROMPT = /^crm\(([\w.-]+)(?:\/[\w.-]+)?\)([a-z ]*?) ?#(.*)/;
 const DEFINITION =
   /^(primitive|group|clone|ms|location|col{1,2}ocation|order|property|(rsc|op)_defaults|fencing_topology) \S/;
 const OTHER_INPUT = /^(configure|verify|commit|show|up|end|exit|quit|bye)$|^(cib|delete) \w/;
 const OPENS_SHELL = /^(sudo )?crm( -c \S+)?( (conf\w*|resource|node|cib|ra))?$/;
-
-interface Opened {
-  readonly command: string;
-  readonly input: readonly string[];
-}
 
 export const hasCrmPrompt = (line: string): boolean => PROMPT.test(line.trim());
 

@@ -1,6 +1,6 @@
 /** Recognises what is typed into a program's own shell, where a text shows no prompt for it. */
 
-interface Opened {
+export interface Opened {
   readonly command: string;
   readonly input: readonly string[];
 }

@@ -14,13 +14,11 @@ const EDITOR = 'vi /etc/a.conf';
 const SETTING = 'id_source = "uname"';
 
 test.each([
-  block(EDITOR, '# Add this line:', `# ${SETTING}`),
   block(EDITOR, 'id_source = "none" -> "uname"'),
   block('vi +12 /etc/a.conf', '.....', `12   ${SETTING}   <- here`, ':wq'),
   block('sync', '', '# adjust /etc/a.conf', `${SETTING} # uncomment`, '', '# Then flush', 'sync -f'),
   block('# edit the file /etc/a.conf on both nodes', SETTING),
-  block(`# ${EDITOR}`, '# grep id_source /etc/a.conf', SETTING),
-  `${block(EDITOR)}Find:${block('id_source = "none"')}Change it to:${block(SETTING)}`,
+  `${block(EDITOR)}Write:${block(SETTING)}You then see:${block('Done.')}`,
 ])('%j changes the setting on both nodes', async (text) => {
   const { steps, omissions } = await read(text);
   const savings = steps.flatMap(({ file, machines }) =>
@@ -42,6 +40,18 @@ test.each([
   [block('pcs stonith create f <agent>'), '<agent>'],
 ])('%j is known not to be played', async (text, words) => {
   expect((await read(text)).omissions.map(({ what }) => what)).toEqual([expect.stringContaining(words)]);
+});
+
+test.each([
+  `${block(EDITOR)}Find:${block('id_source = "none"')}Change it to:${block(SETTING)}`,
+  `${block(EDITOR)}Look for:${block('# id_source = "none"')}It has to read as follows.${block(SETTING)}`,
+  block(EDITOR, '# Add this line:', `# ${SETTING}`),
+  block(`# ${EDITOR}`, '# grep id_source /etc/a.conf', SETTING),
+])('%j writes nothing, and leaves the editor for the author to answer', async (text) => {
+  const { steps } = await read(text);
+
+  expect(steps.filter(({ file }) => file)).toEqual([]);
+  expect(steps).toContainEqual(expect.objectContaining({ command: EDITOR, opensEditor: false }));
 });
 
 test('a described setting that the file lacks is not written', () => {

@@ -1,6 +1,5 @@
 /** Finds what the reader is to write, once a command has opened an editor. */
 import type { Edit, Part } from '../build/command';
-import { commentedText } from './described-edits';
 import { type Entry, OUTPUT } from './entries';
 
 export interface ShownEdit extends Edit {
@@ -16,7 +15,6 @@ const NO_TEXT = /^\s*([.\s]{3,}|…|\W*(snip|생략|중략)\W*|:(wq|x)!?|\^D)\s*
 const ANNOTATIONS = /^\s*\d+:?\s+(?=[\w.-]+ ?=)|(?<=^[\s\d:]*[\w.-]+ ?= ?(?:"[^"]*"|[^\s"']+))\s+(?:#|<-|←|\/\/).*/g;
 /** "a=1 -> 2" and "a=1 -> a=2" */
 const OLD_VALUE = /^(\s*([\w.-]+) ?= ?)\S+ +(?:-+>|=+>|→) +(?:\2 ?= ?)?(?=[!-~]+\s*$)/;
-const CHANGED_TO = /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
 
 export const proseOf = (stretch?: Stretch): string =>
   stretch?.[0].kind === 'prose' ? stretch[0].lines.join('\n') : '';
@@ -26,13 +24,13 @@ export const isFileText = (stretch?: Stretch): boolean =>
 
 const hasText = (lines: readonly string[]) => lines.some((line) => /^\s*[^\s#]/.test(line));
 
-/** The first block, or the second of "find this … change it to …". */
-function blockIn(following: readonly Stretch[]): Part | undefined {
-  const at = following.slice(0, 2).findIndex(isFileText);
-  if (at < 0) return undefined;
+const firstWord = (stretch?: Stretch) => /[\w.-]+/.exec(stretch?.[0].lines.join('\n') ?? '')?.[0];
 
-  const isReplaced = CHANGED_TO.test(proseOf(following[at + 1])) && isFileText(following[at + 2]);
-  return following[isReplaced ? at + 2 : at]?.[0];
+/** Two blocks that begin alike may be the old lines and the new ones. Neither is written then, and the author is asked. */
+function blockIn(following: readonly Stretch[]): Part | undefined {
+  const [first, , next] = following.slice(isFileText(following[0]) ? 0 : 1);
+  const hasRival = isFileText(next) && firstWord(next) === firstWord(first);
+  return isFileText(first) && !hasRival ? first?.[0] : undefined;
 }
 
 export function shownEdit(path: string, shown: readonly string[]): ShownEdit {
@@ -50,10 +48,6 @@ export function editOf(path: string, entry: Entry, stretches: readonly Stretch[]
   if (hasText(entry.output)) return shownEdit(path, entry.output);
 
   const following = stretches[at]?.[1].at(-1) === entry ? stretches.slice(at + 1, at + 5) : [];
-  const next = stretches.flatMap(([, entries]) => entries).find(({ line }) => line > entry.line);
-  const isShownNext = next && /^(sudo )?(cat|e?grep|tail) /.test(next.command) && next.command.includes(path);
-  const lines = [commentedText(entry.output), blockIn(following)?.lines ?? [], isShownNext ? next.output : []].find(
-    hasText,
-  );
-  return lines && shownEdit(path, lines);
+  const lines = blockIn(following)?.lines ?? [];
+  return hasText(lines) ? shownEdit(path, lines) : undefined;
 }

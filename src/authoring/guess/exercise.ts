@@ -1,7 +1,7 @@
 import type { Placement } from '../build/command';
 import { editedFile, type Part, SHELL } from '../build/command';
 import { readWords } from '../explicit/words';
-import { type Aside, blockAside, commandAside, commentAside, isNeededHere, isWarning, sectionAside } from './asides';
+import { type Aside, blockAside, commandAside, commentAside, isWarning, sectionAside } from './asides';
 import type { Cast } from './cast';
 import { isInputFor } from './dialogues';
 import { editOf, isFileText, proseOf, type ShownEdit, shownEdit } from './edits';
@@ -61,7 +61,7 @@ function allEntries(text: string, isCommand: IsCommand): (readonly [Part, Entry[
         sectionAside(heading, text) ??
         commentAside(entry.comments) ??
         (entry.isInstruction ? undefined : aside);
-      return { ...entry, aside: said === 'conditional' && isNeededHere(entry.command, text) ? own : (said ?? own) };
+      return { ...entry, aside: said ?? own };
     });
 
   const proseAt = (at: number) => (parts[at]?.kind === 'prose' && parts[at]?.lines.join('\n')) || '';
@@ -130,7 +130,6 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
   const byPart = entriesByPart(text, isCommand);
   const found = [...byPart];
   const proseAt = (at: number) => proseOf(found[at]);
-  const typed = found.flatMap(([, entries]) => entries);
   const consumed = new Set<readonly string[]>();
   const placer = new Placer(byPart, cast);
 
@@ -171,11 +170,7 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
       const remarks = [...entry.comments, /\s#.*/.exec(entry.command)?.[0]];
       // "Other clients are refused" doesn't excuse a typo in the steps that set this up.
       const isTried = all.length === 1 || !BUILDS.test(entry.command);
-      // Guides run crm_verify to show that fencing is still missing.
-      const showsNeed =
-        /^(sudo )?crm_verify/.test(entry.command) &&
-        typed.some(({ line, command }) => line > entry.line && /stonith( create|-enabled=false)/.test(command));
-      const mayFail = showsNeed || FAILS.test([...remarks, ...(isTried ? around : [])].join(' '));
+      const mayFail = FAILS.test([...remarks, ...(isTried ? around : [])].join(' '));
       if (path) return { ...entry, ...placement, file: shownEdit(path, part.lines) };
       return withEdit({ ...entry, ...placement, mayFail }, entry, at);
     });

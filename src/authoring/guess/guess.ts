@@ -8,10 +8,11 @@ import { titleOf, titleOfFile } from '../build/title';
 import { fencedAt } from '../explicit/fences';
 import { frontMatterOf, withSettings, withTitle } from '../explicit/front-matter';
 import { EXERCISE_FILE, type ExerciseStep, type Settings } from '../explicit/model';
+import { withStatedNodes } from '../explicit/nodes';
 import { readExplicit } from '../explicit/read';
 import { readWords, wordsOf } from '../explicit/words';
 import { IMPORT } from '../messages';
-import { captures } from '../patterns';
+import { captures, unique } from '../patterns';
 import { inCourseWorld } from './course-worlds';
 import { asidesIn } from './exercise';
 import { explicitBody } from './explicit-body';
@@ -35,6 +36,8 @@ export interface GuessOptions {
   readonly world?: string;
   /** The machines, instead of those that are inferred or stated. */
   readonly topology?: TopologyFile;
+  /** The cluster's nodes, instead of those that are inferred or stated. */
+  readonly nodes?: readonly string[];
   /** Hides every command that changes something from students. */
   readonly asTasks?: boolean;
   /** It won't be graded, so nothing in it needs confirming. */
@@ -43,9 +46,10 @@ export interface GuessOptions {
   readonly formerName?: string;
 }
 
-function givenSettings({ matter }: Document, { world, topology, asTasks, isGuide }: GuessOptions): Settings {
+function givenSettings({ matter }: Document, { world, topology, nodes, asTasks, isGuide }: GuessOptions): Settings {
   return {
     ...matter.settings,
+    ...(nodes && withStatedNodes(matter.settings, nodes)),
     ...(world !== undefined && { world, site: undefined }),
     ...(topology && { site: topology, world: undefined }),
     ...(isGuide && { world: undefined }),
@@ -66,10 +70,10 @@ function misspeltFences({ file, source, matter }: Document): Problem[] {
 }
 
 async function staged(document: Document, settings: Settings, isGuide = false): Promise<Staging> {
-  const stated = statedStart(settings);
-  const topology = siteOf(stated);
-  if (settings.world !== undefined && !topology) return inCourseWorld(document, settings.world, stated.nodes);
-  return onOwnSite(document, { topology, isGraded: !isGuide });
+  const { world, nodes } = settings;
+  const topology = siteOf(statedStart(settings));
+  if (world !== undefined && !topology) return inCourseWorld(document, world, nodes);
+  return onOwnSite(document, { topology, nodes, isGraded: !isGuide });
 }
 
 const statementOf = (steps: readonly ExerciseStep[]) =>
@@ -99,10 +103,12 @@ export async function guessExercise(document: Document, options: GuessOptions = 
 
   const { steps } = readExplicit(text);
   const { topology: site, nodes, before, password, invented = [] } = staging;
-  const asked = invented.length > 0 && !options.isGuide && { invented: [...(given.invented ?? []), ...invented] };
+  // Commands needn't name every node, and no sentence is trusted with their number.
+  const doubted = [...(given.nodes === undefined ? nodes : []), ...invented];
+  const asked = doubted.length > 0 && !options.isGuide && { invented: unique([...(given.invented ?? []), ...doubted]) };
   const start: Settings = isUpToDate(given, steps)
     ? { version: 1, ...given }
-    : withGuesses({ ...given, ...asked }, { site, nodes, before, password }, steps);
+    : withGuesses({ ...given, ...asked, nodes }, { site, before, password }, steps);
 
   const hasGuesses = !options.isGuide && statementOf(steps) !== statementOf(readExplicit(source.text).steps);
   const settings = hasGuesses ? { ...start, unconfirmed: true } : start;

@@ -2,7 +2,7 @@
 import { checksum, isGuessed, playedSteps } from '../explicit/checksum';
 import type { ExerciseStep, Settings } from '../explicit/model';
 
-const FIELDS = ['site', 'nodes', 'before', 'password'] as const;
+const FIELDS = ['site', 'before', 'password'] as const;
 
 export type StartSettings = Pick<Settings, (typeof FIELDS)[number]>;
 

@@ -17,7 +17,7 @@ describe('the machines', () => {
     'oak (10.1.0.5) and elm (10.1.0.6) serve the virtual IP 10.1.0.9.',
     'oak(10.1.0.5)와 elm(10.1.0.6) 두 노드입니다. 게이트웨이는 10.1.0.1입니다.',
     'The nodes are oak and elm (10.1.0.5-6).',
-    'The nodes oak and elm have 10.1.0.5 and .6.',
+    '---\nquorate:\n  nodes: [oak, elm]\n---\nThe nodes oak and elm have 10.1.0.5 and .6.',
     'oak is 10.1.0.5, elm is 10.1.0.6.',
     'We use oak at 10.1.0.5 and\nelm at 10.1.0.6.',
     '노드: oak 10.1.0.5, elm 10.1.0.6',
@@ -93,6 +93,14 @@ describe('the steps', () => {
 it('supplies a package only where the text does not install it', async () => {
   const { before } = await readGuide(block('a1# dnf install httpd', 'a2# pcs resource create web apache'));
   expect(before.match(/.*install httpd/g)).toEqual(['a2# dnf -y install httpd']);
+});
+
+it('invents neither resources nor storage', async () => {
+  const { before } = await readGuide(
+    `The group vg1 and the resource shop exist.${block('a1# lvcreate -L 1G -n b vg1', 'a1# pcs resource move shop')}`,
+  );
+  expect(before).toContain('pcs cluster setup');
+  expect(before).not.toMatch(/vgcreate|resource create/);
 });
 
 it('supplies a package that is used before another one pulls it in', async () => {

@@ -39,52 +39,12 @@ export const operandHosts = (commands: readonly string[]): string[] =>
     .filter((word) => isHostWord(word) && word !== 'localhost')
     .map(shortName);
 
-const NAME = String.raw`\x60?[a-z][\w-]*(?:\.[a-z][\w-]*)*\x60?`;
-const MACHINES = '(?:cluster|nodes|servers|hosts|machines|클러스터|노드|서버)';
-/** "the cluster (a, b, c)", "the nodes are a, b and c" */
-const LISTS = [
-  new RegExp(String.raw`${MACHINES}(?: [^\s(]+){0,2} ?\((${NAME}(?:(?:,? and |, ?)${NAME}){1,5})\)`, 'g'),
-  new RegExp(`${MACHINES}(?:[:,]| of| are)? (${NAME}(?:, ${NAME}){0,4},? and ${NAME})(?=[.,:;)]| [a-z(]|$)`, 'gm'),
-  new RegExp(
-    String.raw`(?<![\w.-])(${NAME}(?:, ${NAME}){0,3},? and ${NAME}) (?:already )?(?:form|are (?:already )?(?:in|the|a))\b`,
-    'g',
-  ),
-  new RegExp(
-    String.raw`(?<![\w.-])(${NAME}(?:(?:, ?|[과와] )${NAME}){1,4}) ?(?:[두세네] ?(?:대|노드|서버)|노드|으?로 (?:구성|이루))`,
-    'g',
-  ),
-];
-
-/** The hosts that a sentence lists together with a known one. */
-export const listedBeside = (text: string, known: readonly string[]): string[] =>
-  LISTS.flatMap((list) => [...text.matchAll(list)])
-    .map(([, list = '']) =>
-      list
-        .replaceAll('`', '')
-        .split(/,? and |, ?|[과와] /)
-        .map(shortName),
-    )
-    .filter((hosts) => hosts.some((host) => known.includes(host) || (known.length === 0 && MEMBER.test(host))))
-    .filter((hosts) => !hosts.some((host) => /^(the|an?|then|its?|one|check|run|see|we|you)$/.test(host)))
-    .flat();
-
 const MEMBER = /^(.*\D)\d+$|^(.*-|node|server|host)[a-d]$/;
-const USUAL_STEMS = ['node', 'node-', 'server', 'server-', 'srv', 'host', 'pcmk-'];
 
 /** A host's place in its family, from 0: `z2` and `nodeb` are the second. */
 export function rankOf(host: string): number | undefined {
   if (!MEMBER.test(host)) return undefined;
   return /\d$/.test(host) ? Number(/\d+$/.exec(host)?.[0]) - 1 : 'abcd'.indexOf(host.slice(-1));
-}
-
-/** The members of the known hosts' families, such as z2 beside z1. If none is known, those of the usual families. */
-export function relativesIn(text: string, known: readonly string[]): string[] {
-  const stems = known.flatMap((host) => MEMBER.exec(host)?.slice(1).find(Boolean) ?? []);
-  const membersOf = (stem: string) =>
-    text.match(new RegExp(`(?<![\\w/-])${RegExp.escape(stem)}(?:0*[1-5]|[a-d])(?![\\w-])`, 'g')) ?? [];
-  const found = [...new Set(known.length > 0 ? stems : USUAL_STEMS)].flatMap(membersOf);
-  const isResource = (name: string) => text.includes(` create ${name} `);
-  return found.filter((name) => MEMBER.test(name) && !isResource(name));
 }
 
 export const hostnameSetBy = (command: string): string | undefined =>

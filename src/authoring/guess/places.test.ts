@@ -125,7 +125,7 @@ it.each([
   ['Bring it back with `pcs node unstandby oak`.', ['pcs node unstandby oak']],
   ['`pcs node unstandby oak` 명령으로 복귀시킵니다.', ['pcs node unstandby oak']],
   ['Then run `systemctl daemon-reload` and `exportfs -r`.', ['systemctl daemon-reload', 'exportfs -r']],
-  ['If this is a test, run `pcs property set stonith-enabled=false`.', ['pcs property set stonith-enabled=false']],
+  ['If this is a test, run `pcs property set stonith-enabled=false`.', []],
   [
     block('lsblk', 'NAME   SIZE', 'vdb    1G', 'cat /a', 'hello', 'sync', 'pcss status'),
     ['lsblk', 'cat /a', 'sync', 'pcss status'],
@@ -147,12 +147,6 @@ it.each([
 it('a failure that a sentence announces excuses the test, and not the steps before it', async () => {
   const steps = await stepsIn(`Others are refused.${block('firewall-cmd --reload', 'curl elm')}`);
   expect(steps.map(({ mayFail }) => mayFail)).toEqual([false, true]);
-});
-
-it('supplies no resource that a loop creates', async () => {
-  const loop = 'oak# for r in a b c; do pcs resource create $r Dummy; done';
-  const { before } = await readGuide(`Start b after a.${block(loop, 'oak# pcs constraint order a then b')}`);
-  expect(before).not.toContain('resource create');
 });
 
 it.each([

@@ -80,7 +80,7 @@ export function passagesFor({ file, source, isCommand }: Document, cast: Cast): 
 }
 
 /** The roles of machines that are given rather than inferred. */
-function rosterOn(site: Site, source: Source): Roster {
+function rosterOn(site: Site, source: Source, stated?: readonly string[]): Roster {
   const found = hostsOf(source);
   const hostFor = (name: string, addresses: readonly string[], aliases: readonly string[] = []): Host => {
     const known = findHost(found, name) ?? newHost(name);
@@ -98,7 +98,7 @@ function rosterOn(site: Site, source: Source): Roster {
       cards.flatMap(({ names }) => names),
     ),
   );
-  const { nodes, storage, arbiter, client } = rosterOf(source, guests);
+  const { nodes, storage, arbiter, client } = rosterOf(source, guests, stated);
   const given = (host?: Host) => guests.find((each) => each === host);
   const present = nodes.filter(given);
   return {
@@ -111,13 +111,6 @@ function rosterOn(site: Site, source: Source): Roster {
   };
 }
 
-/** A node stays when the site is inferred again, even if no step names it. */
-function knownHosts({ source, matter }: Document): Host[] {
-  const found = hostsOf(source);
-  const unnamed = (matter.settings.nodes ?? []).filter((name) => !findHost(found, name));
-  return [...found, ...unnamed.map((name) => ({ ...newHost(name), isAssumed: true }))];
-}
-
 function inventedNames({ matter }: Document, { guests }: Roster): string[] {
   const words = new Set((matter.head + matter.body).match(/[\w-]+/g));
   return guests.filter(({ name, isAssumed }) => isAssumed && !words.has(name)).map(({ name }) => name);
@@ -126,6 +119,8 @@ function inventedNames({ matter }: Document, { guests }: Roster): string[] {
 interface SiteOptions {
   /** The author's description, instead of the inferred one. */
   readonly topology?: TopologyFile;
+  /** The cluster's nodes, once the front matter has them. */
+  readonly nodes?: readonly string[];
   /** Leaves /etc/hosts to the reader if the exercise fills it, so that the step can be graded. */
   readonly isGraded?: boolean;
 }
@@ -134,8 +129,8 @@ interface SiteOptions {
 export async function onOwnSite(document: Document, options: SiteOptions): Promise<Staging> {
   const { source, language } = document;
   const roster = options.topology
-    ? rosterOn(planSite(options.topology), source)
-    : rosterOf(source, knownHosts(document));
+    ? rosterOn(planSite(options.topology), source, options.nodes)
+    : rosterOf(source, hostsOf(source, options.nodes), options.nodes);
   const cast = castOf(roster);
   const passages = passagesFor(document, cast);
   const procedure = procedureOf(

@@ -8,7 +8,6 @@ import { type Built, builtStart } from '../build/built-start';
 import { Player, type PlayOptions } from '../build/player';
 import { reversalsIn } from '../build/reversals';
 import type { StepResult } from '../build/run';
-import { wouldOnlyLook } from '../build/shown-looks';
 import { startFiles } from '../build/start';
 import { frontMatterOf } from '../explicit/front-matter';
 import type { Settings } from '../explicit/model';
@@ -33,8 +32,6 @@ interface Listeners extends Pick<PlayOptions, 'onStep' | 'signal'> {
   /** Receives the explicit Markdown before anything is built or played. */
   readonly onRead?: (markdown: string) => void;
   readonly onProgress?: (progress: ImportProgress) => void;
-  /** Returns to the event loop, which simulating never does, so that a waiting event can abort `signal`. */
-  readonly pause?: () => Promise<void>;
 }
 
 export interface PlayedExercise extends Pick<Guessed, 'markdown' | 'assumptions'> {
@@ -63,11 +60,11 @@ export class Importer {
   async play(exercise: Exercise, listeners: Listeners = {}): Promise<PlayedExercise> {
     const { options } = this;
     const document = await readDocument(exercise);
-    const { site, world } = document.matter.settings;
+    const { site, world, nodes } = document.matter.settings;
     const hasStart = options.isGuide || (options.world ?? options.topology ?? site ?? world) !== undefined;
 
     let continued: Guessed | undefined;
-    for (const name of hasStart ? [] : continuedWorlds(document.source)) {
+    for (const name of hasStart ? [] : continuedWorlds(document.source, options.nodes ?? nodes)) {
       const guessed = await guessExercise(document, { ...options, world: name });
       const { results } = await this.#play(exercise.file, guessed, {
         ...listeners,
@@ -129,7 +126,7 @@ export class Importer {
   }
 
   async #play(file: string, guessed: Guessed, listeners: Listeners): Promise<PlayedExercise> {
-    const { onRead, onStep, onProgress, pause, signal } = listeners;
+    const { onRead, onStep, onProgress, signal } = listeners;
     const exercise = readExplicit(guessed.markdown, file);
     if (exercise.problems.length > 0)
       throw new LabError(exercise.problems.map((problem) => ({ ...problem, line: guessed.originOf(problem.line) })));
@@ -152,20 +149,12 @@ export class Importer {
 
     const unconfirmed = exercise.settings.unconfirmed ? exercise.steps : [];
     const reversals = reversalsIn(unconfirmed, (index) => stage.player.worldBefore(index));
-    const looks: boolean[] = [];
-    for (const step of unconfirmed) {
-      if (step.reading.action === 'show') await pause?.();
-      signal?.throwIfAborted();
-      looks.push(await wouldOnlyLook(step, stage.player.worldBefore(step.index)));
-    }
-    signal?.throwIfAborted();
 
     const results = steps.map(
       ({ result, script }, index): StepResult => ({
         ...result,
         script: script.map(stepText),
         undoes: reversals.get(index),
-        wouldOnlyLook: looks[index],
       }),
     );
     const markdown = rewritten(guessed.markdown, (step) => {

@@ -28,7 +28,7 @@ const STOPS_FIREWALL = /systemctl .*(stop|disable|mask).* firewalld/;
 const CRM_BY_SSH = /\bcrm (cluster (start|stop|restart|enable|disable|run|copy)|corosync (push|pull|diff))/;
 const XVM_KEY = '/etc/cluster/fence_xvm.key';
 
-export const opening = (services: readonly string[]): string =>
+const opening = (services: readonly string[]): string =>
   `firewall-cmd --permanent ${services.map((each) => `--add-${each.includes('/') ? 'port' : 'service'}=${each}`).join(' ')} && firewall-cmd --reload`;
 
 export function firewallPrerequisites(setting: Setting): Prerequisite[] {

@@ -8,8 +8,7 @@ import { debianPrerequisites, inSystemWords } from './debian';
 import { freshMachines } from './fresh-machines';
 import { packagePrerequisites } from './packages';
 import type { Prerequisite, Setting } from './prerequisite';
-import { resourcePrerequisites, webPrerequisites } from './resources';
-import { storagePrerequisites } from './storage';
+import { webPrerequisites } from './web';
 
 /** In the order in which they are brought about. */
 const FINDERS = [
@@ -17,10 +16,8 @@ const FINDERS = [
   firewallPrerequisites,
   keyPrerequisites,
   pcsdPrerequisites,
-  storagePrerequisites,
   webPrerequisites,
   clusterPrerequisites,
-  resourcePrerequisites,
   freshMachines,
 ];
 

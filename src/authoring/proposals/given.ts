@@ -22,7 +22,7 @@ const LOCATION_ANSWER = /^setting nginx .*location (= )?\/\S* > return\b/;
 /** A command that students are shown gives these as plainly as a sentence does. */
 const PLAIN_VALUE = /^(volume \S+ size|user \S+ (uid|shell|home)|group \S+ gid)$/;
 const AT_BOOT = /^((firewall|mount|sysctl|selinux boolean) \S+ permanent|service \S+ enabled)$/;
-export const COUNTS = [
+const COUNTS = [
   'one|first|single|once|한|첫',
   'two|second|twice|두',
   'three|third|세',

@@ -4,7 +4,6 @@ import { amountOf } from '../../lab/grading/state/amount';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
 import type { Change } from '../proposals/state-changes';
-import type { Demand } from './model';
 
 const TUNABLE = /(timeout|interval|threshold|totem\.token|totem\.consensus)( permanent)?$/;
 
@@ -24,11 +23,4 @@ export function withLatitude(change: Change, start: World): Change[] {
 
   // What is unset gives no direction.
   return earlier === 0 ? [above(0), below(amount * LATITUDE)] : [above(Math.max(earlier, amount / LATITUDE))];
-}
-
-export function cueOf({ key, value }: Change): Demand['cue'] {
-  const amount = amountOf(value) ?? 0;
-  if (key.includes('threshold')) return { count: amount };
-
-  return { millis: key.includes('totem.') ? amount : amount * 1000 };
 }

@@ -7,8 +7,9 @@ import { attemptOf } from '../chooser/attempt';
 import { isTrue } from '../chooser/observer';
 import { runStep } from '../run-step';
 import { DEMANDS, MESSAGES, OUTCOMES } from './messages';
-import type { Row, Scenario } from './model';
+import type { Demand, Row, Scenario } from './model';
 import { isPuzzle } from './puzzle';
+import { rowOf } from './setting-checks';
 import type { Subject } from './subject';
 
 const JOB = 'year-end';
@@ -57,25 +58,10 @@ export async function approvedRow(scenario: Scenario, subject: Subject): Promise
   const kept = made.filter(({ holds }) => isTrue(holds, end));
   if (kept.length === 0) return undefined;
 
-  const outcome = { isGood: true, text: OUTCOMES.works };
   const checks = kept.map(({ holds, text }) => ({ holds, otherwise: joined(MESSAGES.noLongerSo, text) }));
+  const text = DEMANDS.approved(kept.map(({ word }) => word));
+  const demand: Demand = { id: 'approved', text, isDefault: true, differs: false, test: { kind: 'goal', checks } };
 
-  return {
-    id: 'approved',
-    group: 'kept',
-    picture: 'review',
-    name: MESSAGES.approved,
-    broken: outcome,
-    repaired: outcome,
-    demands: [
-      {
-        id: 'approved',
-        text: DEMANDS.approved(kept.map(({ word }) => word)),
-        isDefault: true,
-        differs: false,
-        test: { kind: 'goal', checks },
-      },
-    ],
-    past: [...kept.map(({ machine, command }) => ({ run: { machine, command } })), { wait: SETTLE_S }],
-  };
+  const past = [...kept.map(({ machine, command }) => ({ run: { machine, command } })), { wait: SETTLE_S }];
+  return rowOf({ id: 'approved', name: MESSAGES.approved, demands: [demand], past }, OUTCOMES.works);
 }

@@ -3,7 +3,6 @@ import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
 import type { Cluster, OwnCheck, Row, Scenario } from './model';
 import { testsText } from './tests-text';
-import { hasCue } from './ticket-cues';
 
 const NODES = ['node1', 'node2', 'node3', 'node4'];
 
@@ -41,17 +40,16 @@ export const scenarioOfBuilt = (files: LabFiles): Scenario => ({
   files,
 });
 
-const defaultsOf = ({ tickets }: Scenario, { demands }: Row) =>
-  demands.filter(({ isDefault, cue }) => isDefault || hasCue(tickets, cue)).map(({ id }) => id);
+const defaultsOf = ({ demands }: Row) => demands.filter(({ isDefault }) => isDefault).map(({ id }) => id);
 
 /** The ids of the demands that students must meet. A row without any is not tested. */
 export function chosenOf(scenario: Scenario, row: Row): string[] {
   const wanted = entryOf(scenario.choices, row.id);
-  if (!wanted) return defaultsOf(scenario, row);
+  if (!wanted) return defaultsOf(row);
 
   // After another repair, a row may no longer offer what was chosen.
   const offered = row.demands.flatMap(({ id }) => (wanted.includes(id) ? id : []));
-  return offered.length === 0 && wanted.length > 0 ? defaultsOf(scenario, row) : offered;
+  return offered.length === 0 && wanted.length > 0 ? defaultsOf(row) : offered;
 }
 
 export const withChoice = (scenario: Scenario, row: Row, ids: readonly string[]): Scenario => ({
@@ -65,7 +63,7 @@ export function withDemandToggled(scenario: Scenario, row: Row, id: string): Sce
 }
 
 export function withRowTicked(scenario: Scenario, row: Row, isTicked: boolean): Scenario {
-  const defaults = defaultsOf(scenario, row);
+  const defaults = defaultsOf(row);
   const ids = defaults.length > 0 ? defaults : row.demands.slice(0, 1).map(({ id }) => id);
   return withChoice(scenario, row, isTicked ? ids : []);
 }

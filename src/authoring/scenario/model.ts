@@ -70,8 +70,6 @@ export interface Demand {
   readonly id: string;
   readonly text: Translated;
   readonly isDefault: boolean;
-  /** It is also demanded by default if a ticket gives this time or count, or speaks of recorded failures. */
-  readonly cue?: { readonly millis: number } | { readonly count: number } | 'failures';
   /** It asks for the author's own way, which another right repair needn't take. */
   readonly isLiteral?: boolean;
   /** The broken cluster doesn't achieve it. */

@@ -6,6 +6,7 @@ import { mayHaveDamage } from './files';
 import { DEMANDS, MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
 import { selectorOf } from './services';
+import { rowOf } from './setting-checks';
 import type { Subject } from './subject';
 
 export function namesRow(scenario: Scenario, { starts }: Subject): Row | undefined {
@@ -28,15 +29,9 @@ export function namesRow(scenario: Scenario, { starts }: Subject): Row | undefin
       });
     }
   }
-  if (demands.size === 0) return undefined;
-
-  return {
-    id: 'names',
-    group: 'differs',
-    picture: 'review',
-    name: MESSAGES.names,
-    broken: { isGood: false, text: OUTCOMES.stopped },
-    repaired: { isGood: true, text: OUTCOMES.asSetUp },
-    demands: [...demands.values()],
-  };
+  return rowOf(
+    { id: 'names', name: MESSAGES.names, demands: [...demands.values()] },
+    OUTCOMES.asSetUp,
+    OUTCOMES.stopped,
+  );
 }

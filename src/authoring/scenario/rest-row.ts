@@ -32,7 +32,7 @@ function reviewDemands(cured: readonly ReviewFinding[]): Demand[] {
   return [{ id: 'review', text: DEMANDS.reviewed, isDefault: true, differs: true, test }];
 }
 
-/** A right repair may leave the record of old failures, unless the ticket says otherwise. */
+/** A right repair may leave the record of old failures, unless the author says otherwise. */
 async function cleanupDemands(subject: Subject): Promise<Demand[]> {
   const [machine] = votersOf(subject.repaired);
   if (machine === undefined) return [];
@@ -43,7 +43,7 @@ async function cleanupDemands(subject: Subject): Promise<Demand[]> {
   if (!cleaned?.differs) return [];
 
   const test = { kind: 'goal', checks, settles: true } as const;
-  return [{ id: 'cleaned', text: DEMANDS.cleaned, isDefault: false, cue: 'failures', differs: true, test }];
+  return [{ id: 'cleaned', text: DEMANDS.cleaned, isDefault: false, differs: true, test }];
 }
 
 export async function restRow(scenario: Scenario, subject: Subject): Promise<Row> {

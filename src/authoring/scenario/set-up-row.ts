@@ -4,7 +4,7 @@ import { type Change, changesFrom } from '../proposals/state-changes';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
 import { contextOf } from './services';
-import { bySetting, distinct, settingChecks } from './setting-checks';
+import { bySetting, distinct, rowOf, settingChecks } from './setting-checks';
 import type { Subject } from './subject';
 import { worldOf } from './worlds';
 
@@ -13,8 +13,6 @@ const PROTECTION = /^target .* (userid|password|authentication)$/;
 
 /** Other rows ask for resources and data. */
 const COVERED = /^(agent$|file )/;
-
-const SETTINGS_MAX = 12;
 
 export async function setUpRow(scenario: Scenario, { starts }: Subject): Promise<Row | undefined> {
   if (scenario.damage.trim() === '') return undefined;
@@ -32,17 +30,5 @@ export async function setUpRow(scenario: Scenario, { starts }: Subject): Promise
     return { id, text, isDefault, differs: false, test: { kind: 'inspection', checks } };
   });
 
-  const demands = distinct(all).filter(({ isDefault }, at) => isDefault || at < SETTINGS_MAX);
-  if (demands.length === 0) return undefined;
-
-  const outcome = { isGood: true, text: OUTCOMES.asSetUp };
-  return {
-    id: 'set-up',
-    group: 'kept',
-    picture: 'review',
-    name: MESSAGES.setUp,
-    broken: outcome,
-    repaired: outcome,
-    demands,
-  };
+  return rowOf({ id: 'set-up', name: MESSAGES.setUp, demands: distinct(all) }, OUTCOMES.asSetUp);
 }

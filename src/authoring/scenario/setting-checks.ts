@@ -8,7 +8,7 @@ import type { Change } from '../proposals/state-changes';
 import { stateGoals } from '../proposals/state-goals';
 import { haveQuorumOption, holdsAtLeast } from './conditions';
 import { DEMANDS, MESSAGES, OUTCOMES, sentence } from './messages';
-import type { Demand } from './model';
+import type { Demand, Row } from './model';
 
 interface SettingChecks {
   readonly text: Translated;
@@ -72,6 +72,19 @@ export function distinct(demands: readonly Demand[]): Demand[] {
     kept.push({ ...demand, id: uniqueId(demand.id, taken) });
   }
   return kept;
+}
+
+/** A row about settings, which differ only if it says how they were `before`. Undefined without demands. */
+export function rowOf(
+  about: Pick<Row, 'id' | 'name' | 'demands' | 'past'>,
+  after: Translated,
+  before?: Translated,
+): Row | undefined {
+  if (about.demands.length === 0) return undefined;
+
+  const repaired = { isGood: true, text: after };
+  const broken = before ? { isGood: false, text: before } : repaired;
+  return { ...about, group: before ? 'differs' : 'kept', picture: 'review', broken, repaired };
 }
 
 /** `alike` is the same change on one or several machines. */

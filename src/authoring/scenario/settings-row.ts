@@ -8,14 +8,14 @@ import type { World } from '../../world/world';
 import { gradedNearMisses, type NearMiss, tryNearMisses } from '../chooser/near-misses';
 import { uniqueId } from '../lab-yaml';
 import type { Change } from '../proposals/state-changes';
-import { cueOf, withLatitude } from './amounts';
+import { withLatitude } from './amounts';
 import { withTests } from './edit';
 import { mayHaveDamage } from './files';
 import { failureIn, labOf } from './grading';
 import { lastingChanges } from './lasting-changes';
 import { MESSAGES, OUTCOMES } from './messages';
 import type { Demand, Row, Scenario } from './model';
-import { bySetting, distinct, settingChecks } from './setting-checks';
+import { bySetting, distinct, rowOf, settingChecks } from './setting-checks';
 import type { Subject } from './subject';
 import { worldOf } from './worlds';
 
@@ -31,8 +31,6 @@ const isByMeaning = ({ key, value }: Change) => value !== false && /^(after|with
 
 /** A ticket specifies these, but neither an outcome nor a near miss need show that they are missed. */
 const isSpecified = ({ key, value }: Change) => value !== false && /^(volume \S+ (size|filesystem)$|with )/.test(key);
-
-const SETTINGS_MAX = 12;
 
 /** The changes that a near miss leaves undone, although it passes all that the other rows demand. */
 async function unnoticed(changes: readonly Change[], scenario: Scenario, rows: readonly Row[], subject: Subject) {
@@ -94,7 +92,7 @@ function demandsOf(alike: readonly Change[], isNeeded: boolean, scenario: Scenar
 
   return [
     { ...demandOf(bounds), id: `${id}-bound` },
-    { ...exact, isDefault: false, ...((isNeeded || !DETAIL.test(change.key)) && { cue: cueOf(change) }) },
+    { ...exact, isDefault: false },
   ];
 }
 
@@ -109,18 +107,10 @@ export async function settingsRow(
 
   const isNeeded = (alike: readonly Change[]) => alike.some((change) => needed.has(change) || isSpecified(change));
   const settings = bySetting(changes).toSorted((one, other) => Number(isNeeded(other)) - Number(isNeeded(one)));
-  const all = distinct(settings.flatMap((alike) => demandsOf(alike, isNeeded(alike), scenario, subject.starts.broken)));
+  const demands = distinct(
+    settings.flatMap((alike) => demandsOf(alike, isNeeded(alike), scenario, subject.starts.broken)),
+  );
 
-  const demands = all.filter(({ isDefault, cue }, at) => isDefault || cue || at < SETTINGS_MAX);
-  if (demands.length === 0) return undefined;
-
-  return {
-    id: 'settings',
-    group: 'differs',
-    picture: 'review',
-    name: MESSAGES.settings,
-    broken: { isGood: false, text: OUTCOMES.asBefore },
-    repaired: { isGood: true, text: OUTCOMES.changed(settings.length) },
-    demands,
-  };
+  const changed = OUTCOMES.changed(settings.length);
+  return rowOf({ id: 'settings', name: MESSAGES.settings, demands }, changed, OUTCOMES.asBefore);
 }

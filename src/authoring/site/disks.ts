@@ -6,7 +6,7 @@ import { usesCluster } from './roles';
 
 type Disk = { name: string; size?: string; machines: string[] };
 
-export const DISK = /\/dev\/([sv]d[a-z]|nvme\d+n\d+)(?![a-oq-z])/g;
+const DISK = /\/dev\/([sv]d[a-z]|nvme\d+n\d+)(?![a-oq-z])/g;
 const SIZE = /(?<![\w.])(\d+) ?([MGT])(?:i?B)?(?![a-z])/gi;
 const USUAL_GIB = 10;
 
@@ -30,32 +30,13 @@ function sizeOf(name: string, { source }: Procedure): string | undefined {
   return needed < USUAL_GIB ? undefined : `${Math.ceil(needed) + USUAL_GIB}G`;
 }
 
-/** The volume groups that commands use, and none creates. */
-export function assumedGroups({
-  source: { commands, prose, created },
-  machinesTyping,
-  nodes,
-}: Procedure): Map<string, string[]> {
-  const groups = new Map<string, string[]>();
-  for (const command of commands) {
-    const name = /\blvcreate .* (?<!(?:-[nLl]|--name|--size) )([a-z][\w-]*)$/i.exec(command)?.[1];
-    if (name) groups.set(name, machinesTyping(new RegExp(`lvcreate .* ${name}$`)));
-  }
-  const used = [
-    ...created.flatMap(({ parameters }) => parameters.get('vgname') ?? []),
-    ...captures(commands, /\/dev\/(?!mapper|disk|drbd|tcp|shm)([\w-]+)\/\w/g),
-  ];
-  for (const name of used)
-    if (/^[\w-]+$/.test(name) && prose.includes(name) && !groups.has(name)) groups.set(name, nodes.slice(0, 1));
-  return commands.some((command) => command.includes('vgcreate ')) ? new Map() : groups;
-}
-
 /** An installer names the volume group after the machine, so every machine has one like it. */
-function installerGroup(procedure: Procedure): string | undefined {
-  const groups = [...assumedGroups(procedure).keys()];
+function installerGroup({ source: { commands }, nodes }: Procedure): string | undefined {
+  const groups = captures(commands, /\blvcreate .* (?<!(?:-[nLl]|--name|--size) )([a-z][\w-]*)$/gi);
   const prefix = /^[a-z]{2,20}_/.exec(groups[0] ?? '')?.[0];
-  const areAlike = groups.every((group) => procedure.nodes.some((node) => group === `${prefix}${node}`));
-  return prefix && areAlike ? `${prefix}NAME` : undefined;
+  const areAlike = groups.every((group) => nodes.some((node) => group === `${prefix}${node}`));
+  const isCreated = commands.some((command) => command.includes('vgcreate '));
+  return prefix && areAlike && !isCreated ? `${prefix}NAME` : undefined;
 }
 
 export function disksOf(procedure: Procedure): Pick<TopologyFile, 'disks' | 'systemDisk' | 'volumeGroup'> {
@@ -108,10 +89,5 @@ export function disksOf(procedure: Procedure): Pick<TopologyFile, 'disks' | 'sys
     if (name < first && name !== systemDisk) add(name, initiators, true);
 
   const volumeGroup = installerGroup(procedure);
-  const owners = volumeGroup ? [] : unique([...assumedGroups(procedure).values()].flat());
-  if (owners.length > 0 && disks.every(({ name }) => used.includes(name))) {
-    const name = [...'bcdefgh'].map((letter) => systemDisk.replace('a', letter)).find((each) => !used.includes(each));
-    if (name) add(name, owners, owners.length > 1);
-  }
   return { ...(isVirtio && { systemDisk }), ...(disks.length > 0 && { disks }), volumeGroup };
 }

@@ -1,7 +1,7 @@
 /** Finds an exercise's machines, with their names and addresses. */
 
 import { isIpv4 } from '../../network/addresses';
-import { hostnameSetBy, listedBeside, listedNodes, operandHosts, rankOf, relativesIn, shortName } from '../guess/hosts';
+import { hostnameSetBy, listedNodes, operandHosts, rankOf, shortName } from '../guess/hosts';
 import { ALL_NODES } from '../guess/prompt';
 import { captures, isMentioned, unique } from '../patterns';
 import { hostsLines, type NamedAddress, namedAddresses } from './addresses';
@@ -64,7 +64,8 @@ function ownerOf(name: string, address: string, hosts: readonly Host[]): Host | 
   );
 }
 
-export function hostsOf(source: Source): Host[] {
+/** `nodes` are those that the author has stated. */
+export function hostsOf(source: Source, nodes: readonly string[] = []): Host[] {
   const { entries, commands, prose, text } = source;
   const prompted = unique(entries.flatMap((entry) => entry.hosts.filter((host) => host !== ALL_NODES).map(shortName)));
   // A prompt shows the old name of a machine that is being renamed.
@@ -73,12 +74,11 @@ export function hostsOf(source: Source): Host[] {
     return name && entry.hosts.length === 0 ? shortName(name) : [];
   });
   const configured = corosyncNodes(text).flatMap(({ name }) => (name ? shortName(name) : []));
-  const certain = [...listedNodes(commands), ...configured, ...prompted, ...renamed];
+  const certain = [...nodes, ...listedNodes(commands), ...configured, ...prompted, ...renamed];
   const likely = [
     ...operandHosts(commands.flatMap((command) => [command, ...command.split('; ')])),
     ...shownNodes(source),
   ];
-  const beside = listedBeside(prose, [...certain, ...likely]);
 
   const hosts: Host[] = [];
   const add = (name: string) => {
@@ -91,7 +91,7 @@ export function hostsOf(source: Source): Host[] {
     if (!hosts.includes(host)) hosts.push(host);
     return host;
   };
-  for (const named of namedAddresses(source, [...certain, ...likely, ...beside])) {
+  for (const named of namedAddresses(source, [...certain, ...likely])) {
     const names = named.names.map(shortName);
     const name = names.find((each) => prompted.includes(each)) ?? (names[0] as string);
     const host =
@@ -110,18 +110,11 @@ export function hostsOf(source: Source): Host[] {
     if (known && !findHost(hosts, old)) known.aliases.push(shortName(old));
   }
 
-  const isAddressed = hosts.length > 1;
-  const isDeclared = isAddressed || beside.length > 1 || listedNodes(commands).length > 1;
+  const isDeclared = hosts.length > 1 || nodes.length > 1 || listedNodes(commands).length > 1;
   const otherNames = hostsLines(text).flatMap(({ names }) => names.map(shortName));
   // Where the machines are declared, a name that only a command has is a mistake.
   const credible = likely.filter((name) => !otherNames.includes(name) && (!isDeclared || isMentioned(prose, name)));
-  for (const name of [...beside, ...certain, ...credible]) add(name);
-  if (!isAddressed && listedNodes(commands).length < 2)
-    for (const name of relativesIn(
-      text,
-      hosts.flatMap(({ aliases }) => aliases),
-    ))
-      add(name);
+  for (const name of [...certain, ...credible]) add(name);
   return hosts;
 }
 

@@ -9,7 +9,6 @@ import { gateways } from './addresses';
 import { corosyncNodes } from './corosync-nodes';
 import { guestDevices } from './fence-devices';
 import { findHost, type Host, newHost, shownNodes } from './machines';
-import { givesNodeCount } from './node-count';
 import type { Source } from './source';
 
 type Role = 'hypervisor' | 'storage' | 'arbiter' | 'client';
@@ -62,7 +61,6 @@ const SIGNS: Readonly<Record<Role, Signs>> = {
 };
 
 const CLUSTER_COMMAND = /\b(pcs (?!host|qdevice|--version)|crm_\w+|corosync-(?!qnetd)|cibadmin|stonith_admin)/;
-const ALL_NODES_WORDS = /\b(all|both|each|every|other) (cluster )?(nodes?|servers)\b|(모든|각|두|양쪽) ?(노드|서버)/i;
 
 /** A package's name isn't a use of its command. */
 const withoutPackages = (command: string) => command.replace(/\b(dnf|yum|rpm) [^;&]*/g, '');
@@ -143,17 +141,15 @@ class Casting {
     return word === undefined ? likely : this.at(word, role === 'hypervisor' ? 'host' : role, likely);
   }
 
-  /** Adds nodes until there are as many as the exercise speaks of. */
+  /** Where a group has only one name, three nodes are assumed, and the author is asked. */
   completed(nodes: readonly Host[]): Host[] {
-    const { prose, commands, entries } = this.source;
-    const isGroup =
-      usesCluster(commands) || ALL_NODES_WORDS.test(prose) || entries.some(({ hosts }) => hosts.includes(ALL_NODES));
+    const { commands, entries } = this.source;
+    const isGroup = usesCluster(commands) || entries.some(({ hosts }) => hosts.includes(ALL_NODES));
     const isDeclared = nodes.length > 1 && nodes.every(({ addresses }) => addresses.length > 0);
     if (isDeclared || (!isGroup && this.hosts.length > 0)) return [...nodes];
 
     const ranks = nodes.map(({ name }) => (rankOf(name) ?? 0) + 1).filter((rank) => rank <= 4);
-    const stated = [5, 4, 3, 2].find((count) => givesNodeCount(prose, count));
-    const count = isGroup ? Math.max(stated ?? (nodes.length > 1 ? 2 : 3), ...ranks) : 1;
+    const count = isGroup ? Math.max(nodes.length > 1 ? 2 : 3, ...ranks) : 1;
     const all = [...nodes];
     for (let rank = 0; all.length < count; rank++) {
       const name = siblingOf(
@@ -171,13 +167,14 @@ class Casting {
   }
 }
 
-export function rosterOf(source: Source, found: readonly Host[]): Roster {
+/** `stated` are the nodes that the author has given. */
+export function rosterOf(source: Source, found: readonly Host[], stated?: readonly string[]): Roster {
   const casting = new Casting(source, found);
   const { hosts } = casting;
   const { commands } = source;
   const setups = commands.filter((command) => command.includes('pcs cluster setup'));
   const configured = setups.length > 0 ? [] : corosyncNodes(source.text);
-  const listed = unique([
+  const created = unique([
     ...casting.named(listedNodes(setups)),
     ...casting.named(configured.flatMap(({ name }) => name ?? [])),
     ...[
@@ -191,6 +188,7 @@ export function rosterOf(source: Source, found: readonly Host[]): Roster {
       ),
     ),
   ]);
+  const listed = stated ? casting.named(stated) : created;
   const ofPcs = casting.named([
     ...operandHosts(commands.filter((command) => /pcs (?!host)/.test(command))),
     ...shownNodes(source),

@@ -38,7 +38,6 @@ export class NotebookService {
         { file: EXERCISE_FILE, text },
         {
           signal,
-          pause: () => new Promise((resolve) => setTimeout(resolve)),
           onRead: (markdown) => tell({ markdown }),
           onStep: (index, result) => tell({ index, result }),
           onProgress: (progress) => tell({ progress: progressText(progress) }),

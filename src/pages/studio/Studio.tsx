@@ -9,7 +9,7 @@ import { LanguageMenu, ThemeMenu } from '../student/bar/menus';
 import { Trouble } from '../student/bar/Trouble';
 import { Clock } from './Clock';
 import { closeDraft, useDraft } from './drafts/draft';
-import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
+import { saveZip } from './drafts/saving';
 import { requireReadyLab } from './exercise/readiness';
 import { showFaults } from './layout';
 import { studioMessages } from './messages';
@@ -78,13 +78,7 @@ function DraftTools() {
     return () => removeEventListener('keydown', handleShortcut, true);
   }, []);
   const saveOptions = () => [
-    {
-      label: t.asFolder,
-      run: () => saveFolder().catch(showErrorNotice),
-      disabled: !canSaveFolder,
-      note: canSaveFolder ? 'Ctrl S' : t.notHere,
-    },
-    { label: t.asZip, run: () => saveZip().catch(showErrorNotice), note: canSaveFolder ? undefined : 'Ctrl S' },
+    { label: t.asZip, run: () => saveZip().catch(showErrorNotice), note: 'Ctrl S' },
     { label: t.forStudents, run: () => setLinking(requireReadyLab()) },
   ];
   return (

@@ -3,7 +3,7 @@ import { act } from '../shared/state/actions';
 import { useSession } from '../shared/state/session';
 import { prove } from './checks';
 import { useDraft } from './drafts/draft';
-import { canSaveFolder, saveFolder, saveZip } from './drafts/saving';
+import { saveZip } from './drafts/saving';
 import { requireReadyLab } from './exercise/readiness';
 import { showPanel } from './layout';
 import { showErrorNotice } from './notices';
@@ -42,6 +42,6 @@ function actionOf({ code, altKey, ctrlKey, metaKey, shiftKey, target }: Keyboard
   // The steps prove and save in their last step, and their lines are removed in the list.
   if (useDraft.getState().view === 'steps') return null;
   if (inTerminal) return code === 'KeyZ' && shiftKey ? act.undo : null;
-  if (code === 'KeyS') return () => (canSaveFolder ? saveFolder() : saveZip()).catch(showErrorNotice);
+  if (code === 'KeyS') return () => saveZip().catch(showErrorNotice);
   return code === 'Enter' ? startProof : null;
 }

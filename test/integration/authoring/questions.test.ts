@@ -1,7 +1,9 @@
 /** What an exercise leaves unsaid is asked, and the answer decides the grade. */
 import { expect, test } from 'vitest';
 import { corrected } from '../../../src/authoring/explicit/correct';
+import { readExplicit } from '../../../src/authoring/explicit/read';
 import { importExercise } from '../../../src/authoring/import/import-exercise';
+import { Importer } from '../../../src/authoring/import/importer';
 import type { LabFiles } from '../../../src/lab/format/files';
 import { readLab } from '../../../src/lab/format/read-lab';
 import { missesOf } from '../../../src/lab/prover/misses';
@@ -19,17 +21,26 @@ async function missed(files: LabFiles, script: string): Promise<string[]> {
 
 const STICKY = 'node1# pcs resource meta web resource-stickiness=100';
 
-test.each([
-  ['node1과 node2 모두에서 확인합니다.', 'after-practice-trio', ['node3']],
-  ['web moves to one of the other two nodes.', 'after-practice-trio', ['node2', 'node3']],
-  ['나머지 두 노드 중 하나로 옮깁니다.', 'after-practice-trio', ['node2', 'node3']],
-  ['node2 노드에서 확인합니다.', 'after-practice-trio', ['node3']],
-  ['The cluster has two nodes.', 'after-practice-pair', undefined],
-  ['The cluster has three nodes.', 'after-practice-trio', undefined],
-  ['Look at node3 afterwards.', 'after-practice-trio', undefined],
-])('after %j, an exercise starts in %s and asks about %j', { timeout: 60_000 }, async (words, world, asked) => {
-  const { settings } = (await opened(`# Stay\n\n${words}\n\n${STICKY}\n`)).exercise;
-  expect([settings.world, settings.invented]).toEqual([world, asked]);
+const TRIO = ['node1', 'node2', 'node3'];
+
+test.each(['The cluster has two nodes.', 'Look at node1 and node2.', '나머지 두 노드 중 하나로 옮깁니다.'])(
+  '%j decides nothing, and the nodes are asked about',
+  { timeout: 60_000 },
+  async (words) => {
+    const { settings } = (await opened(`# Stay\n\n${words}\n\n${STICKY}\n`)).exercise;
+    expect(settings).toMatchObject({ world: 'after-practice-trio', nodes: TRIO, invented: TRIO });
+  },
+);
+
+test('stated nodes choose the start, also for a text that was imported before', { timeout: 120_000 }, async () => {
+  const nodes = TRIO.slice(0, 2);
+  const text = `# Stay\n\nThe cluster has three nodes.\n\n${STICKY}\n`;
+
+  for (const source of [text, (await opened(text)).markdown]) {
+    const { markdown } = await new Importer({ id: 'a', find, nodes }).play({ file: 'a.md', text: source });
+    const { settings } = readExplicit(markdown);
+    expect([settings.world, settings.nodes, settings.invented]).toEqual(['after-practice-pair', nodes, undefined]);
+  }
 });
 
 const creation = ({ mask = 24, timeout = 20, dampen = 5 }) =>

@@ -6,7 +6,8 @@ interface ScenarioCase {
   readonly cluster: Parameters<typeof practiceCluster>[0];
   readonly damage: string;
   readonly repair: string;
-  readonly ticket?: string;
+  /** The id of an open demand that the author ticks, because the ticket asks for it. */
+  readonly ticked?: RegExp;
   readonly right: readonly string[];
   readonly wrong: readonly string[];
 }
@@ -257,7 +258,7 @@ node1# pcs constraint location web avoids node3`,
     cluster: 'pair',
     damage: threshold('1'),
     repair: threshold('3'),
-    ticket: 'The website is to move only after its third failure.',
+    ticked: /migration-threshold$/,
     right: ['node1# pcs resource update website meta migration-threshold=3'],
     wrong: [threshold('5')],
   },
@@ -481,7 +482,7 @@ node1-2# drbdadm adjust r0`,
     damage: `node1# pkill -9 httpd; sleep 40
 node2# sed -i s/110:7788/110:7798/ /etc/drbd.d/r0.res`,
     repair: `node2# sed -i s/7798/7788/ /etc/drbd.d/r0.res\n${CLEANUP}`,
-    ticket: 'Correct the mirror, and clear the failure records.',
+    ticked: /^cleaned$/,
     right: [`node2# sed -i 's/address \\(.*\\):7798;/\\n    address \\1:7788;\\n/' /etc/drbd.d/r0.res\n${CLEANUP}`],
     wrong: ['node2# sed -i s/7798/7788/ /etc/drbd.d/r0.res', CLEANUP],
   },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compareScenario } from '../../../src/authoring/scenario/compare';
-import { newScenario, practiceCluster, withTests } from '../../../src/authoring/scenario/edit';
+import { newScenario, practiceCluster, withDemandToggled, withTests } from '../../../src/authoring/scenario/edit';
 import { filesOf } from '../../../src/authoring/scenario/files';
 import { failureIn, labOf } from '../../../src/authoring/scenario/grading';
 import { repairOf, worldOf } from '../../../src/authoring/scenario/worlds';
@@ -10,10 +10,12 @@ import { SCENARIO_CASES } from './scenario-cases';
 describe('the tests that a scenario gets by default', () => {
   it.each(SCENARIO_CASES)(
     'tell right repairs from wrong ones: $name',
-    async ({ cluster, damage, repair, ticket = '', right, wrong }) => {
-      const tickets = { en: { title: 'A ticket', text: ticket } };
-      const scenario = { ...newScenario('case', practiceCluster(cluster)), damage, repair, tickets };
+    async ({ cluster, damage, repair, ticked, right, wrong }) => {
+      let scenario = { ...newScenario('case', practiceCluster(cluster)), damage, repair };
       const { rows } = await compareScenario(scenario);
+      for (const row of rows)
+        for (const { id } of row.demands) if (ticked?.test(id)) scenario = withDemandToggled(scenario, row, id);
+
       const tested = withTests(scenario, rows);
       expect(problemsOf(filesOf(tested))).toEqual([]);
 

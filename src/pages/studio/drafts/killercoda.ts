@@ -109,6 +109,7 @@ export function fromKillercoda(files: LabFiles): LabFiles {
   const distribution = /\bapt(-get)? /.test(before + markdown) ? 'debian' : undefined;
   const exercise = withSettings(markdown, {
     site: { distribution, prepared: 'network', machines: [{ name: MACHINE }] },
+    nodes: [MACHINE],
     before: before || undefined,
     goals: Object.fromEntries(goals),
     unconfirmed: true,

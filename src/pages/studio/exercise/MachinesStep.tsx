@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { PRACTICE_WORLDS, type Settings } from '../../../authoring/explicit/model';
+import type { Settings } from '../../../authoring/explicit/model';
 import { fieldsOf as yamlFields, yamlText } from '../../../authoring/lab-yaml';
 import { LabError, type Problem } from '../../../lab/format/problem';
 import { readSite } from '../../../lab/format/site/read-site';
@@ -14,8 +14,7 @@ import tables from '../../student/sandbox/machines/machines.module.css';
 import { Problems } from '../../student/sandbox/machines/Problems';
 import { machineChanges } from './machine-changes';
 import { exerciseMessages } from './messages';
-import { NamesQuestion } from './NamesQuestion';
-import { COUNTS, NodeCountQuestion } from './NodeCountQuestion';
+import { NodesQuestion } from './NodesQuestion';
 import { Sheet } from './Sheet';
 
 export function MachinesStep() {
@@ -23,12 +22,11 @@ export function MachinesStep() {
   const settings = useNotebook(({ exercise }) => exercise?.settings);
   const { site, nodes, world } = settings ?? {};
   const description = yamlText(site ?? { machines: nodes?.map((name) => ({ name })) });
-  const count = COUNTS.find((each) => PRACTICE_WORLDS[each] === world);
 
   return (
     <Sheet title={t.machines}>
       <p className="soft">{world ? t.startsIn(world) : t.machinesNote}</p>
-      {count ? <NodeCountQuestion count={count} /> : <NamesQuestion />}
+      {nodes && <NodesQuestion nodes={nodes.join(', ')} />}
       {settings && <SiteForm key={description} stated={description} />}
     </Sheet>
   );

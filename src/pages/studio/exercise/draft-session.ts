@@ -1,7 +1,9 @@
 /** Connects the open draft to its exercise: corrections go into exercise.md, and builds into the other files. */
 import { create } from 'zustand';
 import type { BuiltLab } from '../../../authoring/build/build-lab';
+import { corrected } from '../../../authoring/explicit/correct';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
+import { withStatedNodes } from '../../../authoring/explicit/nodes';
 import { stampIn, stampOf } from '../../../authoring/explicit/open-questions';
 import { readExplicit } from '../../../authoring/explicit/read';
 import { textAt } from '../../../authoring/lab-yaml';
@@ -16,6 +18,7 @@ import { showErrorNotice } from '../notices';
 import { isBefore, type StepName } from '../scenario/steps';
 import { changesFor, editedFiles } from '../scenario/written-files';
 import { withReopenedPlan } from './edited-text';
+import { nodeChanges } from './machine-changes';
 
 interface DraftSession {
   /** Null unless the open draft was made from an exercise. */
@@ -35,6 +38,9 @@ export const openExerciseStep = (step: StepName): void =>
 
 /** The exercise with which a built draft was opened, until its author changes something. Meanwhile nothing is written. */
 let keptText: string | null = null;
+
+/** The text that was opened last, if nothing in it had been guessed yet. */
+let pastedText: string | null = null;
 
 const storedText = () => useDraft.getState().files[EXERCISE_FILE];
 
@@ -94,7 +100,24 @@ function startSession(text: string): NotebookSession {
 function openStoredText(session: NotebookSession, confirmed: string): void {
   const text = withReopenedPlan(confirmed, storedText() ?? '');
   if (text !== storedText()) updateFiles({ [EXERCISE_FILE]: text });
+  pastedText = readExplicit(text).settings.version ? null : text;
   session.open(text);
+}
+
+/** Sentences may speak of nodes that the first reading didn't know, so a text without corrections is read afresh. */
+export function stateNodes(session: NotebookSession, nodes: readonly string[]): void {
+  const { exercise, earlierTexts } = session.state;
+  if (!exercise) return;
+
+  const { settings } = exercise;
+  const before = settings.nodes ?? [];
+  if (pastedText !== null && earlierTexts.length === 0 && nodes.join() !== before.join())
+    session.open(corrected(pastedText, { kind: 'settings', settings: { nodes } }));
+  else
+    session.correct(...nodeChanges(exercise, before, nodes), {
+      kind: 'settings',
+      settings: withStatedNodes(settings, nodes),
+    });
 }
 
 /** Plays what the author has typed into the exercise, in the steps or in *Files*. */

@@ -21,6 +21,13 @@ test('a step whose only machine is removed becomes a question', () => {
   ]);
 });
 
+test('nodes may be renamed while others join', () => {
+  expect(readingsOn(['oak', 'elm', 'ash'], nodeChanges)).toMatchObject([
+    { machines: ['oak', 'elm', 'ash'] },
+    { machines: ['elm'] },
+  ]);
+});
+
 test('a node that joins gets the steps that all nodes have', () => {
   expect(readingsOn(['web1', 'web2', 'web3'], nodeChanges)).toMatchObject([
     { machines: ['web1', 'web2', 'web3'], doubts: [] },

@@ -34,12 +34,15 @@ export function nodeChanges(
   before: readonly string[],
   after: readonly string[],
 ): Correction[] {
-  if (after.length <= before.length) return machineChanges(exercise, before, after);
+  const changes = machineChanges(exercise, before, after);
+  if (after.length <= before.length) return changes;
 
-  return exercise.steps
+  const widened = exercise.steps
     .filter(({ reading }) => before.every((name) => reading.machines.includes(name)))
     .flatMap((step) => {
       const { machines, node, doubts } = step.reading;
-      return [readAs(step, { machines: [...new Set([...machines, ...after])], node }), readAs(step, { doubts })];
+      const others = machines.filter((name) => !before.includes(name));
+      return [readAs(step, { machines: [...new Set([...after, ...others])], node }), readAs(step, { doubts })];
     });
+  return [...changes, ...widened];
 }

@@ -14,13 +14,10 @@ const en = {
 
   machines: 'Machines, addresses and disks',
   machinesNote: 'These were guessed from your text. Correct any that differ.',
-  namesQuestion: 'Are the machines named correctly?',
-  invented: (names: string) =>
-    `The import made up names that aren’t in your text: ${names}. Students will see them, unless you rename them below.`,
-  keepNames: 'Keep the names',
-  countQuestion: 'How many nodes does the cluster have?',
-  countUnstated: 'Your text doesn’t say. A step on all nodes, and its goal, will be for every one of them.',
-  counts: { pair: 'Two: node1 and node2', trio: 'Three: node1, node2 and node3' },
+  nodesQuestion: 'Which machines are the nodes?',
+  doubted: (names: string) =>
+    `The import may have missed a node, or made up a name: ${names}. A step on all nodes, and its goal, will be for each one that you list.`,
+  confirmMachines: 'Confirm the machines',
   startsIn: (world: string) => `The lab starts in the course’s world ${world}. Applying this table replaces it.`,
   setUp: 'Set it up',
   setup: 'Setup before the first step',
@@ -37,7 +34,6 @@ const en = {
   goal: 'Goal:',
   promise: 'Promise:',
   reword: 'Reword',
-  accepted: (number: number) => `Solution ${number}, which should pass`,
 
   whichCommands: 'Your commands are the solution',
   backToPlan: 'Back to the plan',
@@ -69,13 +65,10 @@ const ko: typeof en = {
 
   machines: '머신, 주소, 디스크',
   machinesNote: '문서에서 추측한 내용입니다. 다른 부분이 있으면 고치십시오.',
-  namesQuestion: '머신 이름이 맞습니까?',
-  invented: (names) =>
-    `문서에 없는 이름을 임의로 붙였습니다: ${names}. 아래에서 바꾸지 않으면 학생에게도 이 이름이 보입니다.`,
-  keepNames: '이름 그대로 사용',
-  countQuestion: '클러스터의 노드는 몇 개입니까?',
-  countUnstated: '문서에 노드 수가 없습니다. 모든 노드에서 하는 단계와 그 목표는 여기서 고른 노드 전체에 적용됩니다.',
-  counts: { pair: '두 개: node1, node2', trio: '세 개: node1, node2, node3' },
+  nodesQuestion: '어떤 머신이 노드입니까?',
+  doubted: (names) =>
+    `빠진 노드나 임의로 붙인 이름이 있을 수 있습니다: ${names}. 모든 노드에서 하는 단계와 그 목표는 여기에 적은 노드 전체에 적용됩니다.`,
+  confirmMachines: '머신 확정',
   startsIn: (world) => `실습은 과정의 ${world} 환경에서 시작합니다. 이 표를 적용하면 표의 머신으로 바뀝니다.`,
   setUp: '사전 준비',
   setup: '첫 단계 전의 사전 준비',
@@ -92,7 +85,6 @@ const ko: typeof en = {
   goal: '목표:',
   promise: '보장 조건:',
   reword: '문구 수정',
-  accepted: (number) => `통과해야 하는 풀이 ${number}`,
 
   whichCommands: '문서의 명령이 풀이가 됩니다',
   backToPlan: '실행 계획으로',

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { siteOf } from '../../../authoring/build/start';
 import { corrected } from '../../../authoring/explicit/correct';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
+import { withStatedNodes } from '../../../authoring/explicit/nodes';
 import { readExplicit } from '../../../authoring/explicit/read';
 import { guessExercise } from '../../../authoring/guess/guess';
 import { readDocument } from '../../../authoring/guess/reading';
@@ -42,6 +43,14 @@ test('renaming the machine answers the question', async () => {
   expect(await read(renamed)).toMatchObject({ machines: ['press3'], asked: [] });
 });
 
-test('a name from a prompt is no question', async () => {
-  expect(await read('    [root@node1 ~]# groupadd editors\n')).toMatchObject({ machines: ['node1'], asked: [] });
+test('the nodes are asked about even if prompts name them, and the answer sets the machines up again', async () => {
+  const { markdown, exercise, asked } = await read('web1# pcs node standby web2\n');
+  expect(asked).toEqual(['web1', 'web2']);
+
+  const nodes = ['web1', 'web2', 'db'];
+  const answered = await read(
+    corrected(markdown, { kind: 'settings', settings: withStatedNodes(exercise.settings, nodes) }),
+  );
+  expect(answered).toMatchObject({ machines: nodes, asked: [] });
+  expect(answered.exercise.settings.before).toContain('pcs cluster setup lab web1 web2 db');
 });

@@ -1,5 +1,6 @@
 import type { NotebookState } from '../../shared/notebook/session';
 
-/** The made-up names that the author has neither kept nor changed. */
+/** The machines that the author has neither confirmed nor renamed. */
 export const unconfirmedNames = ({ exercise, machines }: Pick<NotebookState, 'exercise' | 'machines'>): string[] =>
-  machines.filter((name) => exercise?.settings.invented?.includes(name));
+  exercise?.settings.invented?.filter((name) => machines.includes(name) || exercise.settings.nodes?.includes(name)) ??
+  [];

@@ -3,8 +3,8 @@ import { useMessages, useTranslate } from '../../messages';
 import { cancelProof, prove, useChecks } from '../checks';
 import { useDraft } from '../drafts/draft';
 import { studioMessages } from '../messages';
-import { Attempts } from './Attempts';
-import { Mark, Pane } from './Pane';
+import { StatusMark } from '../scenario/StatusMark';
+import { Pane } from './Pane';
 import { LineLink, ProblemList } from './Problems';
 
 /** The prover's findings, failures first. */
@@ -46,7 +46,6 @@ export function Proof() {
   const rows = [...findings.entries()].sort(([, one], [, other]) => Number(one.holds) - Number(other.holds));
   return (
     <Pane name="proof" head={head}>
-      {state === 'holds' && <Attempts findings={findings} />}
       <table className="findings">
         <thead>
           <tr>
@@ -82,7 +81,7 @@ function Row({ finding }: { finding: Finding }) {
   return (
     <tr data-holds={holds}>
       <td>
-        <Mark good={holds} label={holds ? t.holds : t.fails} /> {translate(title)}
+        <StatusMark status={holds ? 'good' : 'bad'} label={holds ? t.holds : t.fails} /> {translate(title)}
         {step && (
           <p>
             {holds && <LineLink at={step} />} <code>{step.command.split('\n')[0]}</code>

@@ -6,7 +6,8 @@ import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
 import type { GoalTest, Outcome, Test } from '../sandbox/tester';
 import { sandbox, useSandbox } from '../sandbox-client';
-import { Mark, Pane } from './Pane';
+import { StatusMark } from '../scenario/StatusMark';
+import { Pane } from './Pane';
 
 const POLL_INTERVAL_MS = 700;
 
@@ -69,7 +70,7 @@ function Condition({ outcome: { source, holds, evidence: result } }: { outcome: 
   const translate = useTranslate();
   return (
     <div className="condition">
-      <Mark good={holds} label={holds ? t.holds : t.fails} /> <code>{source}</code>
+      <StatusMark status={holds ? 'good' : 'bad'} label={holds ? t.holds : t.fails} /> <code>{source}</code>
       {result.en !== '' && <pre className="soft">{translate(result)}</pre>}
     </div>
   );

@@ -4,11 +4,11 @@ import { compileFormula, holds, PredicateError, plainValue } from '../../../lab/
 import type { Check, HintLadder, Lab } from '../../../lab/format/model';
 import { failureOf, probeBudget, runProbe } from '../../../lab/grading/checks';
 import { grade, type Verdict } from '../../../lab/grading/goals';
+import { seenByCommand } from '../../../lab/grading/quoted-command';
 import type { TurnBudget } from '../../../simulation/scripts/sandbox';
 import { MistakeError } from '../../../text/mistake';
-import { asTranslated, inBoth, joined, type Translated } from '../../../text/translated';
+import { asTranslated, joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import { sandboxMessages } from './messages';
 
 export type Value = { readonly value: unknown } | { readonly error: Translated };
 
@@ -117,7 +117,7 @@ async function probeOutcome(
   const source = `${probe.machine}# ${probe.run}`;
   try {
     const result = await runProbe(probe, world, allowance);
-    if (!result) return { source, evidence: inBoth((language) => sandboxMessages[language].notRunning) };
+    if (!result) return { source, evidence: seenByCommand(probe.machine, probe.run, result) };
     return { source, evidence: untranslated(`$? = ${result.status}\n${result.stdout}${result.stderr}`) };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;

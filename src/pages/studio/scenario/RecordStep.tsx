@@ -12,18 +12,15 @@ import { Faults } from './Faults';
 import { RecordingNote } from './RecordingNote';
 import styles from './ScenarioView.module.css';
 import { Screen } from './Screen';
-import { setRecording } from './step-actions';
-import { type RecordingListener, useRecording } from './use-recording';
+import { useRecording } from './use-recording';
 import { useStepMessages } from './use-step-messages';
 import { Waiting } from './Waiting';
-
-const keep: RecordingListener = (part, earlier, added) => setRecording(part, [...earlier, ...added]);
 
 /** *Break it* and *Repair it*: the live cluster, on which everything is recorded. */
 export function RecordStep({ part, lines }: { part: Part; lines: readonly ReplayedLine[] }) {
   const t = useStepMessages();
   const { faults } = useMessages();
-  const loaded = useRecording(part, keep);
+  const loaded = useRecording(part);
   const firstMachine = useDraft(({ steps }) => steps?.scenario.cluster.machines[0]);
   const activeFaults = useSession(({ view }) => view.repairs.length);
   const [showsFaults, setShowsFaults] = useState(false);

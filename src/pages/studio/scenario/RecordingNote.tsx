@@ -4,7 +4,7 @@ import { useMessages } from '../../messages';
 import type { ReplayedLine } from '../sandbox/replay';
 import { scenarioMessages } from './messages';
 import styles from './ScenarioView.module.css';
-import { editRecording, rebuildCluster } from './step-actions';
+import { rebuildCluster } from './step-actions';
 
 interface Props {
   readonly part: Part;
@@ -13,26 +13,16 @@ interface Props {
   readonly loaded: number;
 }
 
-/** Says what becomes of the faults that have been injected into this cluster, and offers the other choice. */
+/** Says what becomes of the faults that have been injected into this cluster. */
 export function RecordingNote({ part, lines, loaded }: Props) {
   const t = useMessages(scenarioMessages);
   const injected = lines.slice(loaded).filter(({ fault }) => fault && !isRepair(fault));
   const isTesting = injected.some(({ remark }) => remark === 'test');
-  const hasChoice = part === 'damage' && injected.length > 0;
-
-  const switchFaults = () =>
-    editRecording(part, (recording) =>
-      recording.map((step, at) => (at >= loaded && step.fault ? { ...step, isTest: !isTesting } : step)),
-    );
+  const isDamaging = part === 'damage' && injected.length > 0;
 
   return (
-    <p className={styles.note} data-fault={isTesting || hasChoice} role="status">
-      {isTesting ? t.testing : hasChoice ? t.damaging : t.recording[part]}
-      {hasChoice && (
-        <button type="button" className="button" onClick={switchFaults}>
-          {isTesting ? t.asDamage : t.asTest}
-        </button>
-      )}
+    <p className={styles.note} data-fault={isTesting || isDamaging} role="status">
+      {isTesting ? t.testing : isDamaging ? t.damaging : t.recording[part]}
       {isTesting && (
         <button type="button" className="button" onClick={rebuildCluster}>
           {t.endTest}

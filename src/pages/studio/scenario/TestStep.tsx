@@ -4,9 +4,8 @@ import type { OwnCheck, Row, Scenario } from '../../../authoring/scenario/model'
 import { tellingRows } from '../../../authoring/scenario/telling-rows';
 import { useTranslate } from '../../messages';
 import { AddCheck } from './AddCheck';
-import { AddFault } from './AddFault';
 import { Screen } from './Screen';
-import { changeScenario } from './step-actions';
+import { changeScenario, openStep } from './step-actions';
 import { TestRow } from './TestRow';
 import styles from './TestStep.module.css';
 import type { ComparisonState } from './use-comparison';
@@ -20,10 +19,9 @@ const addCheck = (check: OwnCheck) => changeScenario((scenario) => withCheck(sce
 export function TestStep({ scenario, comparison, progress, error }: { scenario: Scenario } & ComparisonState) {
   const t = useStepMessages();
   const translate = useTranslate();
-  const [opened, open] = useState<Row | 'faults' | 'check' | null>(null);
+  const [opened, open] = useState<Row | 'check' | null>(null);
   const close = useCallback(() => open(null), []);
 
-  if (opened === 'faults') return <AddFault close={close} />;
   if (opened === 'check')
     return <AddCheck groups={['service', 'nodes']} machines={scenario.cluster.machines} add={addCheck} close={close} />;
   if (opened) return <Watch scenario={scenario} fault={opened} close={close} />;
@@ -44,7 +42,7 @@ export function TestStep({ scenario, comparison, progress, error }: { scenario: 
 
   const tools = comparison ? (
     <>
-      <button type="button" className="button" onClick={() => open('faults')}>
+      <button type="button" className="button" onClick={() => openStep('repair')}>
         {t.addFault}
       </button>
       <button type="button" className="button" onClick={() => open('check')}>

@@ -31,8 +31,6 @@ const en = {
   },
   testing: 'This fault will be proposed as a test. Students don’t start with it.',
   damaging: 'Students start with this fault.',
-  asDamage: 'Make it part of the damage',
-  asTest: 'Make it a test',
   endTest: 'Return to before the fault',
   recorded: { damage: 'The damage', repair: 'The repair' },
   partOf: { damage: 'Damage', repair: 'Repair' },
@@ -63,7 +61,6 @@ const en = {
   watch: (fault: string) => `Watch: ${fault}`,
   seconds: (seconds: number) => `${seconds} s`,
   addFault: 'Add another fault',
-  whichFault: 'Which fault should be tested?',
   backToTests: 'Back to the tests',
   addCheck: 'Add a check',
   check: {
@@ -161,8 +158,6 @@ const ko: typeof en = {
   },
   testing: '이 장애는 테스트로 제안되며, 학생의 시작 상태에는 포함되지 않습니다.',
   damaging: '학생은 이 장애가 일어난 상태에서 시작합니다.',
-  asDamage: '고장에 포함',
-  asTest: '테스트로 변경',
   endTest: '장애 이전으로 돌아가기',
   recorded: { damage: '고장 내용', repair: '복구 내용' },
   partOf: { damage: '고장', repair: '복구' },
@@ -193,7 +188,6 @@ const ko: typeof en = {
   watch: (fault) => `재생: ${fault}`,
   seconds: (seconds) => `${seconds}초`,
   addFault: '다른 장애 추가',
-  whichFault: '어떤 장애를 테스트하시겠습니까?',
   backToTests: '테스트 목록으로',
   addCheck: '검사 추가',
   check: {

@@ -18,6 +18,7 @@ export interface ScenarioSteps {
   readonly scenario: Scenario;
   /** Everything that was typed or injected, so that it can be judged again after an earlier step has changed. */
   readonly recordings: Recordings;
+  /** The faults to test that no recording has, as those of a zip. */
   readonly addedFaults: readonly Fault[];
   readonly compared?: { readonly key: string; readonly comparison: Comparison };
   /** The files as the steps last wrote them, from which edits by hand differ. */

@@ -3,15 +3,11 @@ import type { Part } from '../../../authoring/scenario/model';
 import { act } from '../../shared/state/actions';
 import { useDraft } from '../drafts/draft';
 import { showErrorNotice } from '../notices';
-import type { RecordedStep } from '../sandbox/recorder';
 import { enqueue, sandbox } from '../sandbox-client';
-import { useRebuilds } from './step-actions';
-
-/** Receives the steps that the part had when its cluster was loaded, and all that were recorded since. */
-export type RecordingListener = (part: Part, earlier: readonly RecordedStep[], added: readonly RecordedStep[]) => void;
+import { setRecording, useRebuilds } from './step-actions';
 
 /** Loads the cluster as a part has left it, and records. Returns how many steps led to it, or null while it loads. */
-export function useRecording(part: Part, listener: RecordingListener): number | null {
+export function useRecording(part: Part): number | null {
   const rebuilds = useRebuilds();
   const [loaded, setLoaded] = useState<number | null>(null);
 
@@ -30,8 +26,11 @@ export function useRecording(part: Part, listener: RecordingListener): number | 
       await sandbox.recordPart(scenario.cluster, recordings, part);
       if (!isWanted()) return;
 
-      sandbox.followRecording((added) => isWanted() && listener(part, recordings[part], added)).catch(showErrorNotice);
-      setLoaded(recordings[part].length);
+      const earlier = recordings[part];
+      sandbox
+        .followRecording((added) => isWanted() && setRecording(part, [...earlier, ...added]))
+        .catch(showErrorNotice);
+      setLoaded(earlier.length);
       act.speed(1);
     });
 
@@ -39,7 +38,7 @@ export function useRecording(part: Part, listener: RecordingListener): number | 
       isMounted = false;
       setLoaded(null);
     };
-  }, [part, listener, rebuilds]);
+  }, [part, rebuilds]);
 
   return loaded;
 }

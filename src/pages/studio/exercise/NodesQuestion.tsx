@@ -1,0 +1,29 @@
+import { useMessages } from '../../messages';
+import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
+import shared from '../../shared/notebook/notebook.module.css';
+import { stateNodes } from './draft-session';
+import { exerciseMessages } from './messages';
+import { unconfirmedNames } from './unconfirmed-names';
+
+/** A text that names two nodes may have a third, and goals about all nodes depend on that. */
+export function NodesQuestion({ nodes }: { nodes: string }) {
+  const t = useMessages(exerciseMessages);
+  const { session } = useNotebookHost();
+  const doubted = useNotebook((state) => unconfirmedNames(state).join(', '));
+  const answer = (form: FormData) => stateNodes(session, String(form.get('nodes')).match(/[\w-]+/g) ?? []);
+
+  return (
+    <form className={doubted ? shared.doubt : undefined} action={answer}>
+      <label>
+        <strong>{t.nodesQuestion}</strong>{' '}
+        <input key={nodes} name="nodes" required pattern="([a-z][a-z0-9\-]*([, ]+|$))+" defaultValue={nodes} />
+      </label>
+      {doubted && <p>{t.doubted(doubted)}</p>}
+      <div className={shared.buttons}>
+        <button type="submit" className="button">
+          {t.confirmMachines}
+        </button>
+      </div>
+    </form>
+  );
+}
