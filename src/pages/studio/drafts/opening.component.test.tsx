@@ -102,6 +102,21 @@ test('an import that was stopped starts again with the same text', { timeout: 12
   session()?.stop();
 });
 
+test('a pasted exercise waits for its nodes, and is read again with them', { timeout: 120_000 }, async () => {
+  const text = '# A group\n\noak# mkdir /srv/a\n\nOn elm:\n\n```sh\ngroupadd staff\n```\n';
+  await open({ ...NOTEBOOK, files: { 'exercise.md': text }, generated: {} });
+  render(<ScenarioView />);
+  const next = screen.getByRole<HTMLButtonElement>('button', { name: 'Next: Set it up' });
+  expect(next.disabled).toBe(true);
+
+  fireEvent.change(screen.getByLabelText('Which machines are the nodes?'), { target: { value: 'oak, elm' } });
+  await act(async () => fireEvent.click(screen.getByRole('button', { name: 'Confirm the machines' })));
+  await act(built);
+
+  expect(next.disabled).toBe(false);
+  expect(useDraft.getState().files['solution.sh']).toBe('oak# mkdir /srv/a\nelm# groupadd staff\n');
+});
+
 test('words that were typed, and left without Apply, open the plan again', { timeout: 120_000 }, async () => {
   const typed = `${NOTEBOOK.files['exercise.md']}\nAlso give the editors a group.\n`;
   await open({ ...NOTEBOOK, files: { ...NOTEBOOK.files, 'exercise.md': typed } });
