@@ -10,6 +10,10 @@ export const LIBRARY_ENTRY = join(ROOT, 'src/library/index.ts');
 const PORTABLE_BUILDS = [
   { find: /^yaml$/, replacement: join(ROOT, 'node_modules/yaml/browser/index.js') },
   { find: /^fflate$/, replacement: 'fflate/browser' },
+  {
+    find: /^@exodus\/bytes\/((?:utf8|utf16|single-byte|multi-byte)\.js)$/,
+    replacement: join(ROOT, 'node_modules/@exodus/bytes/$1'),
+  },
 ];
 
 /** For any `require` that is left, the bundler would import node:module in a chunk that the library shares. */
