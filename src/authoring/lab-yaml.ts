@@ -1,4 +1,5 @@
 import { Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
+import { recover } from '../kernel/expected-errors';
 import { LIMITS } from '../lab/format/limits';
 import { isTooDeep } from '../lab/format/reading/depth';
 import { variablesSchema } from '../lab/format/schema';
@@ -14,12 +15,8 @@ export type Fields = Readonly<Record<string, unknown>>;
  */
 export function parseLeniently<R>(source: string, read: (document: Document) => R): R | undefined {
   if (source.length > LIMITS.text || isTooDeep(source)) return undefined;
-  try {
-    return read(parseDocument(source, { logLevel: 'silent', prettyErrors: false, uniqueKeys: false }));
-  } catch (error) {
-    if (!(error instanceof ReferenceError)) throw error;
-    return undefined;
-  }
+  const options = { logLevel: 'silent', prettyErrors: false, uniqueKeys: false } as const;
+  return recover(ReferenceError, undefined, () => read(parseDocument(source, options)));
 }
 
 export const fieldsOf = (source = ''): Fields =>

@@ -1,4 +1,5 @@
 import { stringify } from 'yaml';
+import { recover } from '../kernel/expected-errors';
 import type { LabFiles } from '../lab/format/files';
 import type { Lab } from '../lab/format/model';
 import { LabError } from '../lab/format/problem';
@@ -17,12 +18,8 @@ const PLACEHOLDERS = { 'ko.md': '-', 'en.md': '-', 'solution.sh': 'node1# true' 
 /** Parses the draft's goals and hints, ignoring its texts and scripts. Returns null if lab.yaml is invalid. */
 export function gradableLab(files: LabFiles): Lab | null {
   const kept = Object.entries(files).filter(([path]) => !/^(?:before|solution.*|(?:right|wrong)\/.*)\.sh$/.test(path));
-  try {
-    return { ...readLab(null, { ...Object.fromEntries(kept), ...PLACEHOLDERS }), id: DRAFT_ID };
-  } catch (error) {
-    if (!(error instanceof LabError)) throw error;
-    return null;
-  }
+  const readable = { ...Object.fromEntries(kept), ...PLACEHOLDERS };
+  return recover(LabError, null, () => ({ ...readLab(null, readable), id: DRAFT_ID }));
 }
 
 /** Builds a minimal lab with the draft's start state and nothing else, in particular no time limit. */

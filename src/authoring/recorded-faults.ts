@@ -8,24 +8,3 @@ export const faultStep = (fault: Fault): Step => ({
   user: 'root',
   command: stringify(fault, { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 }).trim(),
 });
-
-/** Whether a fault only ends an earlier one. */
-export function isRepair(fault: Fault): boolean {
-  switch (fault.kind) {
-    case 'power':
-    case 'process':
-    case 'disk':
-      return ['on', 'thaw', 'continue', 'free', 'fast'].includes(fault.action);
-    case 'cable':
-    case 'cord':
-      return fault.plugged;
-    case 'link':
-      return !(fault.cut || fault.loss || fault.delay || fault.flap);
-    case 'fence':
-      return fault.state === 'works';
-    case 'load':
-      return fault.average === 0;
-    default:
-      return fault.kind === 'heal';
-  }
-}

@@ -1,3 +1,4 @@
+import { recover } from '../kernel/expected-errors';
 import { parseScript, ScriptError, type ScriptStep } from '../simulation/scripts/script';
 
 export type Step = Omit<ScriptStep, 'line'>;
@@ -23,14 +24,7 @@ export function stepText({ machine, user, command }: Step): string {
 }
 
 /** Parses a script. Returns no steps if it is invalid; the Problems panel reports the error. */
-export function stepsOf(script: string): ScriptStep[] {
-  try {
-    return parseScript(script);
-  } catch (error) {
-    if (!(error instanceof ScriptError)) throw error;
-    return [];
-  }
-}
+export const stepsOf = (script: string): ScriptStep[] => recover(ScriptError, [], () => parseScript(script));
 
 export const commentedOut = (text: string): string => text.replace(/^/gm, '# ');
 

@@ -1,7 +1,8 @@
 /** Finds a scenario's tests in the difference between its broken and its repaired cluster. */
+
+import { isRepair } from '../../faults/repair';
 import { weakMemoize } from '../../kernel/memoize';
 import { uniqueId } from '../lab-yaml';
-import { isRepair } from '../recorded-faults';
 import { approvedRow } from './approved-row';
 import { checkRow } from './check-row';
 import { commonFaults, type PlannedFault, withServiceOnEachRival } from './common-faults';

@@ -1,4 +1,5 @@
 /** The changes that the author makes to a scenario. None of them runs the simulator. */
+import { deepEqual } from 'fast-equals';
 import { entryOf } from '../../kernel/records';
 import type { LabFiles } from '../../lab/format/files';
 import type { Cluster, OwnCheck, Row, Scenario } from './model';
@@ -68,11 +69,9 @@ export function withRowTicked(scenario: Scenario, row: Row, isTicked: boolean): 
   return withChoice(scenario, row, isTicked ? ids : []);
 }
 
-const isSameCheck = (one: OwnCheck, other: OwnCheck) => JSON.stringify(one) === JSON.stringify(other);
-
 export const withoutCheck = (scenario: Scenario, check: OwnCheck): Scenario => ({
   ...scenario,
-  checks: scenario.checks?.filter((other) => !isSameCheck(check, other)),
+  checks: scenario.checks?.filter((other) => !deepEqual(check, other)),
 });
 
 export const withCheck = (scenario: Scenario, check: OwnCheck): Scenario => ({

@@ -1,4 +1,3 @@
-import type { ScriptStep } from '../../simulation/scripts/script';
 import { inBoth, type Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
 import type { Problem } from '../format/problem';
@@ -10,7 +9,6 @@ export interface GradedAttempt {
   /** `OLD → NEW`, or `+ COMMAND`. */
   readonly change: string;
   readonly passes: boolean;
-  readonly steps: readonly ScriptStep[];
 }
 
 /** One demand on a lab, and whether it holds. */

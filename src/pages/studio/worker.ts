@@ -12,17 +12,14 @@ async function startSandbox(start: ToEngine): Promise<Sandbox> {
   return instance;
 }
 
-let provideSandbox: (started: Promise<Sandbox>) => void;
-const startedSandbox = new Promise<Sandbox>((resolve) => {
-  provideSandbox = resolve;
-});
+const started = Promise.withResolvers<Sandbox>();
 
-const service = async () => (self.name === 'sandbox' ? startedSandbox : (await import('./checker')).checker);
+const service = async () => (self.name === 'sandbox' ? started.promise : (await import('./checker')).checker);
 
 self.onmessage = async ({ data, ports: [port] }) => {
   if (port) return serveCalls(port, service);
   if (sandbox) return (await sandbox).host.receive(data);
 
   sandbox = startSandbox(data);
-  provideSandbox(sandbox);
+  started.resolve(sandbox);
 };

@@ -64,8 +64,7 @@ async function outcomeOf(kind: Exclude<MutantKind, 'typo'>, lab: Lab, candidate:
   // Another spelling must pass as soon as the solution does. The others get time to do their harm.
   const end = await settle(lab, kind === 'spelling' ? played : await aftermath(played));
   const miss = await firstMiss(lab, end, solvedOf(candidate));
-  const { change, at, steps } = candidate.mutant;
-  const attempt = { change, passes: !miss, steps: [...candidate.script.steps.slice(0, at), ...steps] };
+  const attempt = { change: candidate.mutant.change, passes: !miss };
   return { ...(await { spelling, harm, variant, option, weakening }[kind](lab, candidate, { end, miss })), attempt };
 }
 

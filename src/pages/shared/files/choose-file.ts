@@ -1,8 +1,14 @@
-/** Opens the browser's file picker. It must be called in response to a click or key. */
+type Choice = Partial<Pick<HTMLInputElement, 'accept' | 'multiple' | 'webkitdirectory'>>;
+
+/** Opens the browser's file picker, in response to a click or key. The promise never settles if the user cancels. */
+export function chooseFiles(choice: Choice): Promise<File[]> {
+  return new Promise((resolve) => {
+    const input = Object.assign(document.createElement('input'), { type: 'file' }, choice);
+    input.onchange = () => resolve([...(input.files ?? [])]);
+    input.click();
+  });
+}
+
 export function chooseFile(accept: string, take: (file: File) => void): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.accept = accept;
-  input.onchange = () => input.files?.[0] && take(input.files[0]);
-  input.click();
+  void chooseFiles({ accept }).then(([file]) => file && take(file));
 }

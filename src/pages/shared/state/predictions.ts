@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { PublicView } from '../../../engine/view';
+import { isRepair } from '../../../faults/repair';
 import { onActivityEnd } from './activity';
 import { persistStorage } from './browser-storage';
 
@@ -38,12 +39,4 @@ export function requestPrediction(fault: FaultRequest, { past, machines }: Publi
     asking && !('seed' in fault) && !past && !isRepair(fault) && Object.values(machines).some(({ cluster }) => cluster);
   if (asks || open) usePredictions.setState({ open: asks ? { fault, number: (open?.number ?? 0) + 1 } : null });
   return asks;
-}
-
-function isRepair(fault: FaultRequest): boolean {
-  if ('action' in fault) return ['on', 'thaw', 'continue', 'free', 'fast'].includes(fault.action);
-  if (fault.kind === 'link') return fault.cut === false;
-  if ('plugged' in fault) return fault.plugged;
-  if (fault.kind === 'load') return fault.average === 0;
-  return fault.kind === 'heal' || (fault.kind === 'fence' && fault.state === 'works');
 }

@@ -1,4 +1,5 @@
 import { type Transfer, UPLOAD_BYTES_MAX } from '../../../engine/terminals/transfer-types';
+import { chooseFiles } from '../files/choose-file';
 import { showError } from '../state/actions';
 import { engine } from '../state/engine';
 import { useTransfer } from './state';
@@ -34,9 +35,7 @@ export async function uploadFiles(machine: string, chosen: readonly File[], open
 }
 
 export function chooseUploads(machine: string): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.multiple = true;
-  input.onchange = () => uploadFiles(machine, [...(input.files ?? [])]).catch(showError);
-  input.click();
+  chooseFiles({ multiple: true })
+    .then((files) => uploadFiles(machine, files))
+    .catch(showError);
 }

@@ -3,6 +3,7 @@ import { entryOf } from '../../../kernel/records';
 import { sittingOf } from '../../../lab/format/sitting-key';
 import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
+import { chooseFiles } from '../../shared/files/choose-file';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
@@ -16,13 +17,9 @@ import { challengeItem } from './Mode';
 import { labMessages } from './messages';
 
 function pickLab(source: 'zip' | 'folder'): void {
-  const input = document.createElement('input');
-  input.type = 'file';
-  if (source === 'zip') input.accept = '.zip,application/zip';
-  else input.webkitdirectory = true;
-  input.onchange = () =>
-    import('./import-lab').then(({ openChosen }) => openChosen([...(input.files ?? [])]), showError);
-  input.click();
+  void chooseFiles(source === 'zip' ? { accept: '.zip,application/zip' } : { webkitdirectory: true }).then((files) =>
+    import('./import-lab').then(({ openChosen }) => openChosen(files), showError),
+  );
 }
 
 interface Props {

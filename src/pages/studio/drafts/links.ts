@@ -1,4 +1,5 @@
 /** Links that contain a whole lab. */
+import { recover } from '../../../kernel/expected-errors';
 import type { LabFiles } from '../../../lab/format/files';
 import { LINK_LENGTH_MAX, packLink, SAFE_LINK_LENGTH } from '../../../lab/format/pack';
 import { LabError } from '../../../lab/format/problem';
@@ -12,14 +13,7 @@ export function linkTo(page: string, files: LabFiles): string | null {
 }
 
 /** Null while the lab can't be read. */
-export function editionOf(files: LabFiles): LabFiles | null {
-  try {
-    return studentEdition(files);
-  } catch (error) {
-    if (!(error instanceof LabError)) throw error;
-    return null;
-  }
-}
+export const editionOf = (files: LabFiles): LabFiles | null => recover(LabError, null, () => studentEdition(files));
 
 /** Why a link may not reach the students. */
 export function linkWarnings(link: string, t: StudioMessages): string[] {

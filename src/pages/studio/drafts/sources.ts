@@ -32,17 +32,6 @@ export async function importDraft(source: LabFiles | Promise<LabFiles>): Promise
   }
 }
 
-/** Opens a file picker. The promise never settles if the user cancels. */
-export function pickFiles(
-  kind: Partial<Pick<HTMLInputElement, 'accept' | 'multiple' | 'webkitdirectory'>>,
-): Promise<File[]> {
-  return new Promise((resolve) => {
-    const input = Object.assign(document.createElement('input'), { type: 'file' }, kind);
-    input.onchange = () => resolve([...(input.files ?? [])]);
-    input.click();
-  });
-}
-
 export const fromLink = async (link: string): Promise<LabFiles> => unpackLink(link.trim());
 
 /** Adds images or handouts to the draft. Throws LabError and adds nothing if the lab would exceed the limits. */

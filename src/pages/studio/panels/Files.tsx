@@ -1,6 +1,7 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
+import { chooseFiles } from '../../shared/files/choose-file';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
 import { MoreIcon } from '../../shared/ui/icons';
@@ -8,7 +9,7 @@ import { MenuButton } from '../../shared/ui/MenuButton';
 import { useChecks } from '../checks';
 import { showFile, updateFiles, useDraft } from '../drafts/draft';
 import { requiredFiles } from '../drafts/required-files';
-import { attach, pickFiles } from '../drafts/sources';
+import { attach } from '../drafts/sources';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
@@ -42,7 +43,7 @@ export function Files() {
   };
   const actions = () => [
     { label: t.newFile, run: () => setNaming({ oldName: null }) },
-    { label: t.attach, run: () => pickFiles({ multiple: true }).then(attach).catch(showErrorNotice) },
+    { label: t.attach, run: () => chooseFiles({ multiple: true }).then(attach).catch(showErrorNotice) },
     { label: t.rename, heading: file, disabled: fixed, run: () => setNaming({ oldName: file }) },
     { label: t.remove, disabled: fixed, danger: true, run: remove },
   ];

@@ -3,13 +3,14 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { EXERCISE_FILE } from '../../../authoring/explicit/model';
 import { TEMPLATES } from '../../../lab/format/templates';
 import { useMessages, useTranslate } from '../../messages';
+import { chooseFiles } from '../../shared/files/choose-file';
 import { chosenFiles } from '../../shared/files/dropped-files';
 import { useSettings } from '../../shared/state/settings';
 import { beginScenario, openDraft } from '../drafts/draft';
 import { type Draft, draftStore } from '../drafts/draft-store';
 import { draftTitle } from '../drafts/draft-title';
 import { newLab, newLabId } from '../drafts/new-lab';
-import { fromLink, importDraft, pickFiles } from '../drafts/sources';
+import { fromLink, importDraft } from '../drafts/sources';
 import { exerciseMessages } from '../exercise/messages';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
@@ -66,10 +67,10 @@ export function StartPage() {
       </FoldedChoices>
       <FoldedChoices title={t.import}>
         <p>{t.importNote}</p>
-        <Choice title={t.folder} pick={() => importDraft(pickFiles({ webkitdirectory: true }).then(chosenFiles))} />
+        <Choice title={t.folder} pick={() => importDraft(chooseFiles({ webkitdirectory: true }).then(chosenFiles))} />
         <Choice
           title={t.zip}
-          pick={() => importDraft(pickFiles({ accept: '.zip,.md,.markdown,.txt,.log' }).then(chosenFiles))}
+          pick={() => importDraft(chooseFiles({ accept: '.zip,.md,.markdown,.txt,.log' }).then(chosenFiles))}
         />
         <form className="beside" action={(form) => void importDraft(fromLink(String(form.get('link'))))}>
           <input className="field" name="link" required aria-label={t.labLink} placeholder={t.labLink} />

@@ -1,8 +1,9 @@
 /** Replays a recording as the prover will, to learn which of its lines belong in a script. */
-import { isRepair } from '../../../authoring/recorded-faults';
+
 import { afterIdling, atRest, hasEffect, runStep, TIMED_OUT } from '../../../authoring/run-step';
 import type { Step } from '../../../authoring/script-text';
 import type { Fault } from '../../../faults/fault';
+import { isRepair } from '../../../faults/repair';
 import type { World } from '../../../world/world';
 import { editSummary } from './edit-summary';
 import type { RecordedStep } from './recorder';

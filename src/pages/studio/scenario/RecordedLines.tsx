@@ -1,6 +1,6 @@
-import { isRepair } from '../../../authoring/recorded-faults';
 import type { Part } from '../../../authoring/scenario/model';
 import { promptFor } from '../../../authoring/script-text';
+import { isRepair } from '../../../faults/repair';
 import { useSettings } from '../../shared/state/settings';
 import { useDraft } from '../drafts/draft';
 import type { RecordedStep } from '../sandbox/recorder';

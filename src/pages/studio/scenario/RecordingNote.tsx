@@ -1,5 +1,5 @@
-import { isRepair } from '../../../authoring/recorded-faults';
 import type { Part } from '../../../authoring/scenario/model';
+import { isRepair } from '../../../faults/repair';
 import { useMessages } from '../../messages';
 import type { ReplayedLine } from '../sandbox/replay';
 import { scenarioMessages } from './messages';

@@ -1,5 +1,5 @@
-import { isRepair } from '../../../authoring/recorded-faults';
 import type { Fault } from '../../../faults/fault';
+import { isRepair } from '../../../faults/repair';
 import type { Language } from '../../../text/translated';
 import { faultTarget, faultText } from '../../student/faults/fault-text';
 import { faultMessages } from '../../student/faults/messages';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { isRepair } from '../../../authoring/recorded-faults';
 import { comparedKey } from '../../../authoring/scenario/edit';
+import { isRepair } from '../../../faults/repair';
 import { useDraft } from '../drafts/draft';
 import { showErrorNotice } from '../notices';
 import { scenarioScript } from '../sandbox/recorded-script';
