@@ -12,6 +12,8 @@ export const sentence = ({ ko, en }: Translated): Translated => ({
 export const MESSAGES = {
   noCluster: { ko: '실행 중인 클러스터가 없습니다.', en: 'No cluster runs.' },
   clusterRuns: { ko: '클러스터가 실행 중입니다.', en: 'The cluster runs.' },
+  noMachine: { ko: '실행 중인 머신이 없습니다.', en: 'No machine runs.' },
+  machineRuns: { ko: '머신이 실행 중입니다.', en: 'A machine runs.' },
   review: { ko: '클러스터 점검', en: 'The cluster is inspected' },
   aboutReview: (findings: readonly Translated[]) => ({
     ko: `구성 검토는 설정에서 알려진 약점을 찾습니다. 통과하려면 다음 약점이 없어야 합니다. ${findings.map(({ ko }) => ko).join(' ')}`,

@@ -140,6 +140,7 @@ export interface Row {
   readonly check?: OwnCheck;
   /** Sound changes that are made after the damage. */
   readonly past?: readonly ActionFile[];
+  readonly lacksCluster?: boolean;
 }
 
 export interface ComparisonProgress {

@@ -72,6 +72,7 @@ export async function restRow(scenario: Scenario, subject: Subject): Promise<Row
     broken: { isGood: !missed && isUp, text: missed ?? (isUp ? OUTCOMES.works : OUTCOMES.stopped) },
     repaired: { isGood: isUp, text: isUp ? OUTCOMES.works : OUTCOMES.stopped },
     demands: [...demands, ...reviewDemands(cured), ...(await cleanupDemands(subject))],
+    lacksCluster: votersOf(subject.repaired).length === 0,
     ...(cured.length > 0 && { about: MESSAGES.aboutReview(cured.map(({ text }) => text)) }),
   };
 }

@@ -73,6 +73,14 @@ function trialsOf(row: Row) {
   };
 }
 
+/** A lab needs a goal, even if its author cares only about trials. */
+function runningGoal(rows: readonly Row[]) {
+  const [id, fact, text, otherwise] = rows.some(({ lacksCluster }) => lacksCluster)
+    ? ['machine', 'running', MESSAGES.machineRuns, MESSAGES.noMachine]
+    : ['cluster', 'cluster.running', MESSAGES.clusterRuns, MESSAGES.noCluster];
+  return { id, text, checks: [{ holds: `machines.exists(m, machines[m].${fact})`, otherwise }], guard: true };
+}
+
 /** `rows` have only their chosen demands. The trials that tell the repair from the start come first. */
 export function testsText(chosen: readonly Row[], scenario: Scenario): string {
   const rows = isDiscreet(scenario) ? withoutTellingGoals(chosen) : chosen;
@@ -87,10 +95,7 @@ export function testsText(chosen: readonly Row[], scenario: Scenario): string {
   ];
   const [tolerated = 'all'] = demands.flatMap(({ test }) => (test.kind === 'weaknesses' ? [test.tolerated] : []));
 
-  // A lab needs a goal, even if its author cares only about trials.
-  const running = { holds: 'machines.exists(m, machines[m].cluster.running)', otherwise: MESSAGES.noCluster };
-  const fallback = { id: 'cluster', text: MESSAGES.clusterRuns, checks: [running], guard: true };
-  const [first = fallback, ...others] = goals;
+  const [first = runningGoal(rows), ...others] = goals;
 
   return yamlText({
     // A latent goal tells the page and the prover that the work isn't done until the trials have passed.

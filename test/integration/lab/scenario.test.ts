@@ -12,6 +12,7 @@ import { filesOf, scenarioOf } from '../../../src/authoring/scenario/files';
 import type { Comparison, Row, Scenario } from '../../../src/authoring/scenario/model';
 import { proveScenario } from '../../../src/authoring/scenario/prove';
 import { warningsOf } from '../../../src/authoring/scenario/warnings';
+import { withWrittenDemands } from '../../../src/authoring/scenario/written-demands';
 import { packLink } from '../../../src/lab/format/pack';
 import { problemsOf, readLab } from '../../../src/lab/format/read-lab';
 import { studentEdition } from '../../../src/lab/format/student-edition';
@@ -156,6 +157,34 @@ describe('a scenario', { timeout: TIMEOUT_MS }, () => {
     expect(await missed(built, 'foo')).toEqual([]);
     expect(await missed(named, 'foo')).toEqual(['name-admin-ip']);
     expect(await missed(named, 'admin-ip')).toEqual([]);
+  });
+
+  it('keeps an exact value that its stored tests demand without a choice, as those of 1.4 do', async () => {
+    const threshold = (value: number) => `node1# pcs resource meta website migration-threshold=${value}\n`;
+    const scenario = onPair(threshold(1), threshold(3));
+    const comparison = await compareScenario(scenario);
+    const { rows } = comparison;
+    const row = rows.find(({ id }) => id === 'settings')!;
+    const exact = row.demands.find(({ id }) => id.endsWith('migration-threshold'))!;
+
+    const open = withTests(scenario, rows).tests;
+    const demanded = withTests(withDemandToggled(scenario, row, exact.id), rows).tests;
+    expect(demanded).not.toBe(open);
+    for (const stored of [open, demanded])
+      expect(withTests(scenario, withWrittenDemands(comparison, {}, stored).rows).tests).toBe(stored);
+  });
+
+  it('can be passed on machines without a cluster', async () => {
+    const scenario = {
+      ...newScenario('ticket', { world: 'ready', machines: ['node1'] }),
+      damage: 'node1# systemctl disable --now chronyd\n',
+      repair: 'node1# systemctl enable --now chronyd\n',
+    };
+    const { rows } = await compareScenario(scenario);
+    const { lab, start } = await studentsLab(withTests(scenario, rows));
+
+    expect(await missesOf(lab, start, { file: 'attempt.sh', steps: parseScript(scenario.repair) })).toEqual([]);
+    expect(await missesOf(lab, start, { file: 'attempt.sh', steps: [] })).not.toEqual([]);
   });
 
   it('shows a stop without quorum as right, and says what the review must not find', async () => {

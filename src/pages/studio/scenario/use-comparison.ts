@@ -1,6 +1,7 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { comparedKey } from '../../../authoring/scenario/edit';
 import type { Comparison, ComparisonProgress } from '../../../authoring/scenario/model';
+import { withWrittenDemands } from '../../../authoring/scenario/written-demands';
 import { errorText } from '../../shared/error-text';
 import { useDraft } from '../drafts/draft';
 import { runInWorker } from './scenario-worker';
@@ -14,7 +15,7 @@ export interface ComparisonState {
 }
 
 /** Compares the broken with the repaired cluster while `isWanted`, unless the draft has the result already. */
-export function useComparison({ scenario, compared }: ScenarioSteps, isWanted: boolean): ComparisonState {
+export function useComparison({ scenario, compared, written }: ScenarioSteps, isWanted: boolean): ComparisonState {
   const [running, setRunning] = useState<ComparisonState>({});
   const key = isWanted ? comparedKey(scenario) : null;
   const isKnown = key === compared?.key;
@@ -37,5 +38,9 @@ export function useComparison({ scenario, compared }: ScenarioSteps, isWanted: b
     };
   }, [key, isKnown]);
 
-  return isKnown ? { comparison: compared.comparison } : running;
+  const comparison = useMemo(
+    () => compared && withWrittenDemands(compared.comparison, scenario.choices, written['lab.yaml']),
+    [compared, scenario.choices, written],
+  );
+  return isKnown ? { comparison } : running;
 }
