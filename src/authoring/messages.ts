@@ -3,6 +3,11 @@ import { type Catalog, inBoth, type Translated } from '../text/translated';
 
 /** What keeps an exercise, or one of its lines, from being imported. */
 export const IMPORT = {
+  otherNodes: () =>
+    say({
+      ko: ['이미 가져온 문서라서 단계마다 머신이 정해져 있습니다.', '--nodes는 원래 문서에 지정합니다.'],
+      en: ['this text was imported before, so its steps name their machines', 'give --nodes with the original text'],
+    }),
   noCommands: () =>
     say({
       ko: ['명령을 찾지 못했습니다.', '명령을 sh 코드 블록에 넣거나 "node1# " 같은 프롬프트 뒤에 씁니다.'],

@@ -1,6 +1,9 @@
 import { isGuessed } from './checksum';
 import { PRACTICE_WORLDS, type Settings } from './model';
 
+export const practiceWorldOf = (nodes?: readonly string[]): string =>
+  nodes?.toSorted().join() === 'node1,node2' ? PRACTICE_WORLDS.pair : PRACTICE_WORLDS.trio;
+
 /** The changes that answer which nodes the cluster has. What was guessed for other nodes is guessed again. */
 export function withStatedNodes(settings: Settings, nodes: readonly string[]): Settings {
   const { world } = settings;
@@ -11,7 +14,7 @@ export function withStatedNodes(settings: Settings, nodes: readonly string[]): S
   return {
     nodes,
     invented: undefined,
-    ...(isPractice && { world: nodes.length === 2 ? PRACTICE_WORLDS.pair : PRACTICE_WORLDS.trio }),
+    ...(isPractice && { world: practiceWorldOf(nodes) }),
     ...(isOutdated('site') && { site: undefined }),
     ...(isOutdated('before') && { before: undefined }),
   };

@@ -1,6 +1,7 @@
 /** Stages an exercise in one of the course's start worlds. */
 
 import { PRACTICE_WORLDS } from '../explicit/model';
+import { practiceWorldOf } from '../explicit/nodes';
 import { assumesCluster } from '../prerequisites/cluster';
 import { foreignResources } from '../site/foreign-resources';
 import { findHost, hostsOf } from '../site/machines';
@@ -33,7 +34,7 @@ export function continuedWorlds(source: Source, stated?: readonly string[]): str
 
   const ids = foreignResources(source);
   const worlds = PREPARED.filter(([, names]) => ids.some((id) => names.test(id))).map(([world]) => world);
-  return worlds.map((world) => (stated?.length === 2 && world === PRACTICE_WORLDS.trio ? PRACTICE_WORLDS.pair : world));
+  return worlds.map((world) => (world === PRACTICE_WORLDS.trio ? practiceWorldOf(stated) : world));
 }
 
 /** The nodes as the world or the commands give them. */

@@ -45,6 +45,8 @@ test.each([
 test.each([
   `${block(EDITOR)}Find:${block('id_source = "none"')}Change it to:${block(SETTING)}`,
   `${block(EDITOR)}Look for:${block('# id_source = "none"')}It has to read as follows.${block(SETTING)}`,
+  `${block(EDITOR)}Find:${block('Require local')}Change it to:${block('# let everybody in', 'Allow from all')}`,
+  `${block(EDITOR)}변경 전${block('Require local')}변경 후${block('Allow from all')}`,
   block(EDITOR, '# Add this line:', `# ${SETTING}`),
   block(`# ${EDITOR}`, '# grep id_source /etc/a.conf', SETTING),
 ])('%j writes nothing, and leaves the editor for the author to answer', async (text) => {

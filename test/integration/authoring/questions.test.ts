@@ -32,15 +32,21 @@ test.each(['The cluster has two nodes.', 'Look at node1 and node2.', '나머지 
   },
 );
 
-test('stated nodes choose the start, also for a text that was imported before', { timeout: 120_000 }, async () => {
-  const nodes = TRIO.slice(0, 2);
-  const text = `# Stay\n\nThe cluster has three nodes.\n\n${STICKY}\n`;
+const withNodes = (text: string, nodes: readonly string[]) =>
+  new Importer({ id: 'a', find, nodes }).play({ file: 'a.md', text });
 
-  for (const source of [text, (await opened(text)).markdown]) {
-    const { markdown } = await new Importer({ id: 'a', find, nodes }).play({ file: 'a.md', text: source });
-    const { settings } = readExplicit(markdown);
-    expect([settings.world, settings.nodes, settings.invented]).toEqual(['after-practice-pair', nodes, undefined]);
-  }
+test.each([
+  [['node1', 'node2'], 'after-practice-pair'],
+  [['node1', 'node3'], 'after-practice-trio'],
+])('the stated nodes %j start in %s', { timeout: 120_000 }, async (nodes, world) => {
+  const { markdown } = await withNodes(`# Stay\n\nThe cluster has three nodes.\n\n${STICKY}\n`, nodes);
+  const { settings } = readExplicit(markdown);
+  expect([settings.world, settings.nodes, settings.invented]).toEqual([world, nodes, undefined]);
+});
+
+test('other nodes are refused for a text whose steps name their machines', { timeout: 120_000 }, async () => {
+  const { markdown } = await opened(`# Stay\n\n${STICKY}\n`);
+  await expect(withNodes(markdown, ['node1', 'node2'])).rejects.toThrow(/imported before/);
 });
 
 const creation = ({ mask = 24, timeout = 20, dampen = 5 }) =>

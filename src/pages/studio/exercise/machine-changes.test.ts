@@ -24,13 +24,17 @@ test('a step whose only machine is removed becomes a question', () => {
 test('nodes may be renamed while others join', () => {
   expect(readingsOn(['oak', 'elm', 'ash'], nodeChanges)).toMatchObject([
     { machines: ['oak', 'elm', 'ash'] },
-    { machines: ['elm'] },
+    { machines: ['elm'], doubts: ['machine'] },
   ]);
 });
 
-test('a node that joins gets the steps that all nodes have', () => {
+test('a node that joins gets the steps that all nodes have, as a question', () => {
   expect(readingsOn(['web1', 'web2', 'web3'], nodeChanges)).toMatchObject([
-    { machines: ['web1', 'web2', 'web3'], doubts: [] },
-    { machines: ['web2'] },
+    { machines: ['web1', 'web2', 'web3'], doubts: ['machine'] },
+    { machines: ['web2'], doubts: [] },
   ]);
+});
+
+test('the steps of a single node stay on it', () => {
+  expect(nodeChanges(readExplicit('```sh oak\ntouch a\n```\n'), ['oak'], ['oak', 'elm'])).toEqual([]);
 });

@@ -28,21 +28,23 @@ export function machineChanges(
   return corrections;
 }
 
-/** As `machineChanges`, for a cluster's nodes: a step on all of them is also done on those that join. */
+/** As `machineChanges`, for a cluster's nodes: a step on all of them is also done on those that join, and asks if it should. */
 export function nodeChanges(
   exercise: ExplicitExercise,
   before: readonly string[],
   after: readonly string[],
 ): Correction[] {
   const changes = machineChanges(exercise, before, after);
-  if (after.length <= before.length) return changes;
+  if (after.every((name) => before.includes(name))) return changes;
 
-  const widened = exercise.steps
-    .filter(({ reading }) => before.every((name) => reading.machines.includes(name)))
-    .flatMap((step) => {
-      const { machines, node, doubts } = step.reading;
-      const others = machines.filter((name) => !before.includes(name));
-      return [readAs(step, { machines: [...new Set([...after, ...others])], node }), readAs(step, { doubts })];
-    });
-  return [...changes, ...widened];
+  const asked = exercise.steps.flatMap((step) => {
+    const { machines, node, doubts } = step.reading;
+    const question = readAs(step, { doubts: [...new Set(doubts).add('machine')] });
+    const isOnAll = before.length > 1 && before.every((name) => machines.includes(name));
+    if (!isOnAll) return machines.some((name) => before.includes(name) && !after.includes(name)) ? question : [];
+
+    const others = machines.filter((name) => !before.includes(name));
+    return [readAs(step, { machines: [...new Set([...after, ...others])], node }), question];
+  });
+  return [...changes, ...asked];
 }
