@@ -173,8 +173,8 @@ export const labSchema = z.strictObject({
     ko: 'course(pcs 0.11.5, Pacemaker 2.1.5) 또는 current(pcs 0.12, Pacemaker 3.0)입니다. 실습의 준비와 진행에 이 버전만 사용합니다. 생략하면 학생이 선택합니다.',
   }),
   gradeAfterRestart: optional(z.boolean(), {
-    en: 'Goals are graded only when the student has finished or time is up, after all machines but the host were switched off and on. There are no hints.',
-    ko: '학생이 끝내거나 시간이 다 되었을 때 호스트를 제외한 모든 머신의 전원을 껐다 켠 뒤에만 채점합니다. 힌트는 없습니다.',
+    en: 'Goals are graded only when the student has finished or time is up, after all machines but the host were switched off and on. A check with beforeRestart sees the machines as the student left them. There are no hints.',
+    ko: '학생이 끝내거나 시간이 다 되었을 때 호스트를 제외한 모든 머신의 전원을 껐다 켠 뒤에만 채점합니다. beforeRestart가 있는 검사는 학생이 남긴 상태 그대로의 머신을 확인합니다. 힌트는 없습니다.',
   }),
   passMark: optional(z.number().check(z.positive(), z.maximum(100)), {
     en: 'The percentage of the points that passes the lab. With it, only guards are required by default.',
