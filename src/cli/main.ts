@@ -21,13 +21,14 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
 {"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step, and one for each danger that arises.
 
   --check       prints as a terminal would, and exits with 1 at the first unexpected failure or danger.
-                FILE may also be Markdown or a terminal's log. Without --world, the machines that it names are built
+                FILE may also be Markdown or a terminal's log. Without --world or --from, the machines that it names are built
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...
                 A name that ends in .json or .gz is a saved world, which goes on with its own random numbers.
                 One that ends in .yaml describes your own machines
   --from FILE   begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated.
                 Lists the stand-ins and assumptions on stderr, and ends with a line of the configuration's changes, if any
-  --tools NAME  course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
+  --tools NAME  course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0).
+                A copy of Pacemaker 3 defaults to current, and a world saved with it keeps it
   --seed N      seed of the random generator, a whole number
   --effects     adds "effects" to each step: what it changed, where, and whether that holds after a reboot
   --save FILE   writes the world at the end, gzipped: the page imports it, and a lab can start in it`,
@@ -43,7 +44,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
 
   --world NAME   begins in this world, such as ready or after-nfs (default bare), or on the machines of FILE.yaml
   --from FILE    begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated
-  --tools NAME   course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
+  --tools NAME   course or current, as for "run"
   --seed N       seed of the random generator, a whole number
   --strict       exits with 3 if there is no finding, but something could not be judged
   --pairs        also tries pairs of faults
