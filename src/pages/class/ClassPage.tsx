@@ -3,6 +3,7 @@ import { refusalText } from '../../classroom/roster/refusal-messages';
 import { isSecretExam } from '../../course/syllabus/secret-exam';
 import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
+import { ownerOf } from '../../lab/steps/outline';
 import { useMessages } from '../messages';
 import { watchFileDrags } from '../shared/files/file-drags';
 import { languageMessages } from '../shared/language-messages';
@@ -83,7 +84,7 @@ export function ClassPage() {
           <aside className="class-panel">
             <LabChoice />
             <ResultChoice />
-            {lab && !isSecretExam(lab.files) && <HandOut lab={lab} />}
+            {lab && !isSecretExam(lab.files) && !(lab.isCourse && ownerOf(lab.id)) && <HandOut lab={lab} />}
           </aside>
         )}
         <main>
