@@ -119,6 +119,7 @@ export function attemptPolicy(attempt: Attempt): AttemptPolicy {
   const isUnaided = isSealed || (kind !== 'sandbox' && mode === 'challenge');
   const showsSettings = !locksCauses(progress?.locked ?? []);
   const showsDiagnosis = showsSettings && !isUnaided;
+  const isLab = kind === 'lab' || kind === 'challenge';
   const isUntimedLab = kind === 'lab' && lab !== undefined && progress?.deadline === undefined;
 
   return {
@@ -130,7 +131,7 @@ export function attemptPolicy(attempt: Attempt): AttemptPolicy {
     isFinishFinal: isSealed || (kind === 'exam' && delivery === 'local'),
     showsResult,
     showsHealth: !isSealed && !isFaultSecret,
-    showsIssues: !(kind === 'lab' && hasLock(attempt, 'causes') && hasLock(attempt, 'stress')),
+    showsIssues: !(isLab && hasLock(attempt, 'causes') && hasLock(attempt, 'stress')),
     showsFaults: !hasLock(attempt, 'faults', 'causes'),
     showsSettings,
     showsDiagnosis,
