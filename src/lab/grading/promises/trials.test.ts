@@ -55,3 +55,20 @@ test.each([
     scenario: { en: expect.stringMatching(steps) },
   });
 });
+
+test('a node that a service kept apart has taken after a restart is not lost', async () => {
+  // The restart places them in the order of their constraint, and not of their creation.
+  const world = await typed(
+    await startWorld('after-practice-trio', 1),
+    [
+      'pcs resource delete web',
+      'pcs resource defaults update resource-stickiness=200',
+      'pcs resource create second IPaddr2 ip=192.168.90.212 --wait',
+      'pcs resource create first IPaddr2 ip=192.168.90.211 --wait',
+      'pcs constraint colocation add second with first -INFINITY',
+    ].join('; '),
+  );
+  const { isWorse, detail } = await judgePromise(promiseOf({ served: 'second', under: ['kill'] }), world, false);
+
+  expect(isWorse, detail.en).toBe(false);
+});

@@ -13,6 +13,7 @@ import type { World } from '../../../world/world';
 import type { LabPromise } from '../../format/model';
 import { FAULT_NAMES } from '../../format/promise-title';
 import type { Failure } from '../failure';
+import { isOccupied } from '../occupied';
 import { harmfulPair, sweepsOf } from '../timing/withstands';
 import { brokenAtRest, brokenByMove, lostGoal, lostWrites, secondHolder, unserved } from './claims';
 import { Copy } from './copy';
@@ -198,6 +199,8 @@ export class Derivation {
       if (failure) yield { kind: 'move', steps, failure, moments: [start.baseline.world, moved.held] };
     }
     if (moved && (isPromised || !moved.failure)) return yield* this.#reach('move', steps, moved);
+
+    if (isOccupied(start.baseline, service.id, machine)) return undefined;
 
     if (isPromised && (await afterMove(this.#present.baseline, service, machine))) {
       const symptom = { kind: 'restriction', resource: service.id, node: machine } as const;

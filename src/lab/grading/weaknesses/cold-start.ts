@@ -15,7 +15,7 @@ import { entryOf } from '../../../kernel/records';
 import { syncAll } from '../../../storage/cache';
 import { joined } from '../../../text/translated';
 import type { World } from '../../../world/world';
-import { areApart } from '../../expressions/constraints';
+import { isOccupied } from '../occupied';
 import { takeoverText } from '../takeover';
 import { unfinishedStarts } from '../unfinished-starts';
 import { awaitOutcome } from '../watching';
@@ -94,10 +94,6 @@ export const coldStart = weakMemoize(async (baseline: Baseline): Promise<{ world
   await awaitOutcome(sandbox, isBack, { stepMs: POLL_MS });
   return { world: sandbox.world, lost: losses(baseline, sandbox.world) };
 });
-
-/** Services may start on other nodes than before, and bar those to a service that must stay apart from them. */
-const isOccupied = ({ world, observation }: Baseline, id: string, machine: string): boolean =>
-  observation.services.some(({ service, holders }) => holders.includes(machine) && areApart(world, id, service.id));
 
 /** A spare node shows what it has lost only when it has to serve. */
 async function lostTakeovers(baseline: Baseline, world: World): Promise<Weakness[]> {
