@@ -138,4 +138,5 @@ export const UNSIMULATED_FILES =
   /sys/kernel/config /sys/kernel/dlm/*/* /sys/kernel/debug /sys/module/?*/parameters`);
 
 /** Files that show a value here, and through which the real kernel can also be told to change it. */
-export const INERT_ON_WRITE = /^\/proc\/(scsi\/scsi|fs\/nfsd\/)|^\/sys\/block\/\w+\/device\/timeout/;
+export const INERT_ON_WRITE =
+  /^\/proc\/(scsi\/scsi|fs\/nfsd\/)|^\/sys\/block\/\w+\/device\/timeout|^\/sys\/class\/net\//;

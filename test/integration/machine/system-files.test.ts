@@ -36,6 +36,7 @@ test.each([
   ],
   ["dnf -q search 'device-mapper-mul*' | grep -c ^device-mapper-multipath.x86", '1\n'],
   ["dnf repolist 'base*' | cut -d' ' -f1", 'repo\nbaseos\n'],
+  ['echo 1400 > /sys/class/net/eth1/mtu', 'bash: warning: writing to /sys/class/net/eth1/mtu is not simulated\n'],
   ['ip link add __proto__ type dummy; ip -br link | grep -c __proto__', '1\n'],
 ])('%s', async (line, output) => {
   expect(await (await session())(line)).toBe(output);
