@@ -239,6 +239,9 @@ export class GoalChooser {
 
     const sameName = this.#choices.find((choice) => choice.kind === kind && choice.effects[0].name === effect.name);
     if (sameName && !sameName.effects.some(({ subject }) => subject === effect.subject)) sameName.effects.push(effect);
+    // A second goal would begin with the same effect, and so have the same words.
+    else if (sameName && keyOf(sameName.effects[0]) === keyOf(first))
+      sameName.effects.push(...without(rest, sameName.effects));
     else this.#choices.push({ effects: [first, ...rest], kind });
   }
 
