@@ -35,6 +35,7 @@ const VIRTUAL =
   /\b(vip\d?|virtual[ -]?(ip|address)|floating|(service|cluster|shared)[ -](ip|address))|(가상|서비스|대표) ?(ip|주소)/i;
 const GATEWAY = /\b(gateway|router|gw4?)(?![\w-])|게이트웨이|라우터/i;
 const NOT_ITS_OWN = /\b(ping|curl|http|reach\w*|bmc|ipmi|ilo|idrac)\b/i;
+const ADDRESS_FIELD = /^\W*(\w+ )?(ip|address|주소)\S*( address| 주소)? ?[:=]/i;
 /** The most characters between a name and its address in a sentence. */
 const GAP_MAX = 40;
 
@@ -175,7 +176,7 @@ function described(
     const isRow = /\||\t|\S {3}/.test(line);
     const runs = runsIn(line, isKnown);
     for (const [at, run] of runs.entries()) {
-      const isContinued = run.names.length === 0 && (isRow || /^\W*(\w+ )?(ip|address|주소)/i.test(line));
+      const isContinued = run.names.length === 0 && (isRow || ADDRESS_FIELD.test(line));
       const names = isContinued ? waiting : run.names;
       const gap = line.slice(run.names.at(-1)?.to ?? 0, run.addresses[0]?.from);
       const end = run.addresses.findIndex(

@@ -1,6 +1,6 @@
 /** Finds the disks that an exercise uses, and which machines share them. */
 import type { TopologyFile } from '../../lab/format/schema';
-import { captures, sentencesIn, unique } from '../patterns';
+import { captures, unique } from '../patterns';
 import type { Procedure } from './procedure';
 import { usesCluster } from './roles';
 
@@ -15,16 +15,10 @@ const gibIn = (text: string) =>
     ([, count, unit = '']) => Number(count) * 1024 ** ('MGT'.indexOf(unit.toUpperCase()) - 1),
   );
 
-/** The size that the text gives, unless the volumes need more. */
-function sizeOf(name: string, { source }: Procedure): string | undefined {
+/** Enough for the volumes. */
+function sizeOf({ source }: Procedure): string | undefined {
   const volumes = source.commands.filter((command) => /\blv(create|extend|resize) /.test(command));
   const needed = gibIn(unique(volumes).join(' ')).reduce((sum, each) => sum + each, 0);
-  const beside = captures(
-    source.prose,
-    new RegExp(`[^\\n,.]{0,32}\\b${name}\\b(?:\x60?,? ?\\(?\\d[^\\n,.]{0,8})?`, 'g'),
-  );
-  const given = gibIn(beside.join(' ')).find((each) => each > needed);
-  if (given !== undefined) return given < 1 ? `${given * 1024}M` : `${Math.ceil(given)}G`;
   // DRBD begins by copying the whole disk, and no failover works until it has.
   if (needed === 0 && source.commands.some((command) => command.includes('drbdadm'))) return '500M';
   return needed < USUAL_GIB ? undefined : `${Math.ceil(needed) + USUAL_GIB}G`;
@@ -50,27 +44,18 @@ export function disksOf(procedure: Procedure): Pick<TopologyFile, 'disks' | 'sys
       DISK,
     ),
   ).sort();
-  const declared = captures(
-    sentencesIn(source.prose).filter(
-      (each) => !/\b(system|root|boot|OS) disk|운영체제|OS 디스크|시스템 디스크/i.test(each),
-    ),
-    DISK,
-  );
-  const isVirtio =
-    [...used, ...declared].some((name) => name.startsWith('vd')) ||
-    used.includes('sda') ||
-    (initiators.length > 0 && declared.includes('sda') && !used.includes('sdb'));
+  const isVirtio = used.some((name) => name.startsWith('vd')) || used.includes('sda');
   const systemDisk = isVirtio ? 'vda' : 'sda';
 
+  const size = sizeOf(procedure);
   const disks: Disk[] = [];
   const add = (name: string, machines: readonly string[], areSeparate: boolean) => {
-    const size = sizeOf(name, procedure);
     const sharing = isShared && !areSeparate && machines.some((machine) => nodes.includes(machine)) ? nodes : [];
     if (sharing.length > 0) disks.push({ name, size, machines: [...sharing] });
     for (const machine of machines) if (!sharing.includes(machine)) disks.push({ name, size, machines: [machine] });
   };
   const isAttached = (name: string, machine: string) => name.startsWith('sd') && initiators.includes(machine);
-  for (const name of unique([...used, ...declared]).filter((each) => each !== systemDisk)) {
+  for (const name of used.filter((each) => each !== systemDisk)) {
     const users = machinesTyping(new RegExp(`/dev/${name}`)).filter((machine) => machine !== procedure.hypervisor);
     const machines = users.length === 0 || isMirrored ? unique([...users, ...nodes]) : users;
     const formatting = machinesTyping(new RegExp(`\\b(mkfs\\S*|pvcreate|vgcreate) .*/dev/${name}`));

@@ -22,6 +22,7 @@ interface Card {
 
 /** An exercise without any address gets the course's network. */
 const USUAL_ADDRESS = '192.168.90.0';
+const PRIVATE = /^(10|172\.(1[6-9]|2\d|3[01])|192\.168)\./;
 const FIRST_NUMBER = 11;
 
 export const holds = ({ base, prefix }: Subnet, address: string): boolean => inPrefix(address, base, prefix);
@@ -84,7 +85,10 @@ export function subnetsOf(source: Source, { guests, nodes, hypervisor }: Roster)
       ? virtual
       : virtual.filter((address) => declared.some((each) => holds(each, address)));
   const certain = [...addressesOf(nodes), ...served, ...addressesOf(guests)];
-  const guess = declared[0]?.base ?? routers[0] ?? hypervisor?.addresses[0]?.address ?? USUAL_ADDRESS;
+  const mentioned = captures(source.prose, new RegExp(ADDRESS, 'g')).find(
+    (address) => PRIVATE.test(address) && isIpv4(address),
+  );
+  const guess = declared[0]?.base ?? routers[0] ?? hypervisor?.addresses[0]?.address ?? mentioned ?? USUAL_ADDRESS;
 
   const subnets: Subnet[] = [];
   for (const address of certain.length > 0 ? certain : [guess]) {

@@ -42,3 +42,24 @@ test("a table's header tells a machine's name from its role", async () => {
   );
   expect(machines.map(({ name }) => name)).toEqual(['vault', 'desk']);
 });
+
+test.each(['', '---\nquorate:\n  nodes: [oak, elm]\n---\n'])(
+  'after %j, the address of a later sentence is no node’s, but gives the subnet',
+  async (matter) => {
+    const { machines } = await siteOf(
+      `${matter}The cluster on oak and elm is running. The address resource \`arch_ip\` (10.4.0.90) already exists.`,
+      '',
+      'oak# pcs resource group add archive arch_ip',
+    );
+    expect(machines.slice(0, 2).map(({ cards }) => cards[0]?.address)).toEqual(['10.4.0.11', '10.4.0.12']);
+  },
+);
+
+test('a sentence decides neither the distribution nor the disks', async () => {
+  const text =
+    'Log in from your Ubuntu laptop. Copy 50 MB to /dev/sdb. There is no /dev/sdc.\n\noak# mkfs.xfs /dev/sdb';
+  const { topology } = await readGuide(text);
+
+  expect(topology.distribution).toBeUndefined();
+  expect(topology.disks).toEqual([{ name: 'sdb', machines: ['oak'] }]);
+});
