@@ -65,14 +65,8 @@ export const IMPORT = {
     }),
   unsupplied: (what: string, why: Translated) =>
     say({
-      ko: [
-        `다음 전제는 준비하지 못했습니다: ${what} (${why.ko})`,
-        '필요한 것이라면 그 명령을 본문에 넣고 다시 가져옵니다.',
-      ],
-      en: [
-        `this couldn't be supplied: ${what} (${why.en})`,
-        'if it is needed, add its commands to the text, and import again',
-      ],
+      ko: [`${why.ko} (사전 준비에서 “${what}” 문단 전체를 뺐습니다)`, '사전 준비에서 이 줄을 고치거나 지웁니다.'],
+      en: [`${why.en} (the setup's whole paragraph “${what}” is left out)`, 'correct or delete that line of the setup'],
     }),
   ungraded: (command: string) =>
     say({

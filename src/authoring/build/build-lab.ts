@@ -15,7 +15,7 @@ import { addProposals, idsFor } from '../proposals/add-proposals';
 import type { Proposal, Proposed } from '../proposals/proposal';
 import { propose } from '../proposals/propose';
 import { stepsOf, stepText } from '../script-text';
-import type { Built } from './built-start';
+import { type Built, setupFailuresOf } from './built-start';
 import { keptProposals, withChangedGoals } from './changed-goals';
 import type { Command } from './command';
 import { failedLines } from './failures';
@@ -146,7 +146,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
     weaknesses: dead.length > 0 ? [] : proposed.weaknesses,
   };
 
-  const unsupplied = [...start.unsupplied].map(([what, why]) => problemIn(file, IMPORT.unsupplied(what, why)));
+  const unsupplied = setupFailuresOf(start, file);
   const isSetupGuessed = isGuessed(settings, 'before');
 
   return {

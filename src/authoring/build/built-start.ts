@@ -1,19 +1,23 @@
 import type { LabFiles } from '../../lab/format/files';
-import { LabError } from '../../lab/format/problem';
+import { LabError, type Problem, problemIn } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
 import { type FindLab, labWorld, type SetupObserver } from '../../lab/worlds/lab-world';
-import type { Translated } from '../../text/translated';
+import { inBoth, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { SEED } from '../lab-yaml';
+import { IMPORT } from '../messages';
 import { setupOnlyLab } from '../partial-lab';
 import { stepsOf } from '../script-text';
 
 export interface Built {
   readonly begun: World;
   readonly draft: LabFiles;
-  /** The prerequisites that were left out, each with the reason. */
+  /** The prerequisites that were left out, each with the line that failed and its error. */
   readonly unsupplied: ReadonlyMap<string, Translated>;
 }
+
+export const setupFailuresOf = ({ unsupplied }: Built, file: string): Problem[] =>
+  [...unsupplied].map(([what, why]) => problemIn(file, IMPORT.unsupplied(what, why)));
 
 /** The index of the first line and the one after the last. A blank line in a here-document ends no paragraph. */
 function paragraphAt(script: string, line: number): [start: number, end: number] {
@@ -52,7 +56,10 @@ export async function builtStart(
     if (left === script) throw error;
 
     const comment = lines[start] ?? '';
+    const failed = lines[problem.line - 1] ?? '';
+    const repeated = `${failed.replace(/^\S+ /, '')}: `;
+    const why = inBoth((language) => `\`${failed}\`: ${problem.message[language].replace(repeated, '')}`);
     const rest = await builtStart({ ...draft, 'before.sh': left }, find, seed, observer);
-    return { ...rest, unsupplied: new Map([[comment.replace(/^# /, ''), problem.message], ...rest.unsupplied]) };
+    return { ...rest, unsupplied: new Map([[comment.replace(/^# /, ''), why], ...rest.unsupplied]) };
   }
 }

@@ -1,10 +1,10 @@
-import { LabError, problemIn } from '../../lab/format/problem';
+import { LabError, type Problem, problemIn } from '../../lab/format/problem';
 import type { FindLab } from '../../lab/worlds/lab-world';
 import { withToolSet } from '../../simulation/tool-set';
 import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import { type BuiltLab, buildLab } from '../build/build-lab';
-import { type Built, builtStart } from '../build/built-start';
+import { type Built, builtStart, setupFailuresOf } from '../build/built-start';
 import { Player, type PlayOptions } from '../build/player';
 import { reversalsIn } from '../build/reversals';
 import type { StepResult } from '../build/run';
@@ -36,6 +36,7 @@ interface Listeners extends Pick<PlayOptions, 'onStep' | 'signal'> {
 
 export interface PlayedExercise extends Pick<Guessed, 'markdown' | 'assumptions'> {
   readonly results: readonly StepResult[];
+  readonly setupFailures: readonly Problem[];
 }
 
 export interface Imported extends BuiltLab, Pick<Guessed, 'assumptions'> {
@@ -164,7 +165,7 @@ export class Importer {
 
     const { unsupplied } = stage.start;
     const assumptions = guessed.assumptions.filter(({ ko, en }) => !unsupplied.has(ko) && !unsupplied.has(en));
-    const played = { markdown, results, assumptions };
+    const played = { markdown, results, assumptions, setupFailures: setupFailuresOf(stage.start, file) };
     this.#last = { file, guessed, played, stage };
     return played;
   }

@@ -34,7 +34,7 @@ export class NotebookService {
 
     return this.#inTurn(subject, async (importer) => {
       signal.throwIfAborted();
-      const { markdown, results, assumptions } = await importer.play(
+      const played = await importer.play(
         { file: EXERCISE_FILE, text },
         {
           signal,
@@ -43,7 +43,7 @@ export class NotebookService {
           onProgress: (progress) => tell({ progress: progressText(progress) }),
         },
       );
-      return { markdown, results, assumptions, machines: machinesOf(importer.worldBefore(0)) };
+      return { ...played, machines: machinesOf(importer.worldBefore(0)) };
     });
   }
 

@@ -10,7 +10,7 @@ import { Trouble } from '../student/bar/Trouble';
 import { Clock } from './Clock';
 import { closeDraft, useDraft } from './drafts/draft';
 import { saveZip } from './drafts/saving';
-import { requireReadyLab } from './exercise/readiness';
+import { applyEdits, requireReadyLab } from './exercise/readiness';
 import { showFaults } from './layout';
 import { studioMessages } from './messages';
 import { showErrorNotice, showNotice, useNotice } from './notices';
@@ -83,7 +83,7 @@ function DraftTools() {
   ];
   return (
     <>
-      <button type="button" className="bar-button" onClick={() => void closeDraft()}>
+      <button type="button" className="bar-button" onClick={() => applyEdits() && void closeDraft()}>
         {t.newOrOpen}
       </button>
       {showsFiles && (

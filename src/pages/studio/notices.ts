@@ -8,6 +8,9 @@ export const useNotice = create<{ text: string; isError: boolean }>()(() => ({ t
 
 export const showNotice = (text: string): void => useNotice.setState({ text, isError: false });
 
+/** An error is about what the author tried in the step that they leave. Other notices still apply. */
+export const closeErrorNotice = (): void => useNotice.setState((notice) => (notice.isError ? { text: '' } : notice));
+
 export function showErrorNotice(error: unknown): void {
   const { language } = useSettings.getState();
   const lines =

@@ -1,7 +1,7 @@
 import styles from './notebook.module.css';
 
 interface Props<Value extends string> {
-  readonly label: string;
+  readonly label?: string;
   readonly values: readonly Value[];
   readonly names: Readonly<Record<Value, string>>;
   readonly chosen: Value | undefined;
@@ -11,7 +11,7 @@ interface Props<Value extends string> {
 /** Buttons rather than radios, whose arrow keys would play every reading that they pass. */
 export function Choice<Value extends string>({ label, values, names, chosen, choose }: Props<Value>) {
   return (
-    <fieldset className={styles.choice} aria-label={label}>
+    <fieldset className={`segmented ${styles.choice}`} aria-label={label}>
       {values.map((value) => (
         <button type="button" key={value} aria-pressed={value === chosen} onClick={() => choose(value)}>
           {names[value]}

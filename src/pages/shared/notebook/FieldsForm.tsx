@@ -6,6 +6,7 @@ import { useNotebookHost } from './context';
 import { MachineChoice } from './MachineChoice';
 import { notebookMessages } from './messages';
 import styles from './notebook.module.css';
+import { usePendingEdit } from './pending-edits';
 import { copiesOpenedFile, fieldsOfStep, type StepFields } from './step-fields';
 
 interface Props {
@@ -29,6 +30,7 @@ export function FieldsForm({ label, initial, position, hasInput, opensFile, appl
   const [missing, setMissing] = useState<string>();
   const [differing, setDiffering] = useState<string[]>([]);
   const [fields, setFields] = useState(initial);
+  usePendingEdit(JSON.stringify(fields) !== JSON.stringify(initial));
   const textField = useRef<HTMLTextAreaElement>(null);
   useEffect(() => textField.current?.focus(), []);
 

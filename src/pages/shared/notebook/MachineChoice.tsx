@@ -29,7 +29,7 @@ export function MachineChoice({ chosen, choose }: Props) {
   ];
 
   return (
-    <fieldset className={styles.choice} aria-label={t.machines}>
+    <fieldset className={`segmented ${styles.choice}`} aria-label={t.machines}>
       {all.map((name) => (
         <button type="button" key={name} aria-pressed={chosen.includes(name)} onClick={() => click(name)}>
           {name}

@@ -6,7 +6,7 @@ import styles from './notebook.module.css';
 import { focusPlan } from './Plan';
 import { needsConfirmation } from './plan-rows';
 import { StepLink } from './StepLink';
-import { failedSteps } from './session';
+import { failedSteps, hasFailedSetup } from './session';
 
 /** What is running, what failed, and what the author is still asked. */
 export function Status() {
@@ -18,7 +18,8 @@ export function Status() {
 
   const failed = failedSteps(state);
   const isBusy = stage === 'playing' || stage === 'building';
-  const outcome = failed.length > 0 ? t.failures(failed.length) : t.noFailure;
+  const ofSteps = failed.length > 0 ? t.failures(failed.length) : t.noFailure;
+  const outcome = hasFailedSetup(state) ? t.setupFailure : ofSteps;
 
   return (
     <section aria-label={t.steps}>

@@ -1,6 +1,7 @@
 import { createStore } from 'zustand';
 import type { BuiltLab } from '../../../authoring/build/build-lab';
 import type { StepResult } from '../../../authoring/build/run';
+import { isGuessed } from '../../../authoring/explicit/checksum';
 import { corrected } from '../../../authoring/explicit/correct';
 import type { Correction, ExerciseStep, ExplicitExercise } from '../../../authoring/explicit/model';
 import { readExplicit } from '../../../authoring/explicit/read';
@@ -25,6 +26,7 @@ export interface NotebookState {
   readonly played: number;
   readonly machines: readonly string[];
   readonly assumptions: readonly Translated[];
+  readonly setupFailures: readonly Problem[];
   /** Why the text can't be played or built. */
   readonly problems: readonly Problem[];
   /** It is that of an earlier text, unless the stage is `done`. */
@@ -41,6 +43,10 @@ interface Options extends Subject {
 export const failedSteps = ({ exercise, results, played }: NotebookState): ExerciseStep[] =>
   exercise?.steps.filter(({ index }) => index < played && results[index]?.state === 'failed') ?? [];
 
+/** The lab may do without a line that was only guessed, but not without one of the author's. */
+export const hasFailedSetup = ({ exercise, setupFailures, stage }: NotebookState): boolean =>
+  stage !== 'playing' && setupFailures.length > 0 && !isGuessed(exercise?.settings ?? {}, 'before');
+
 /**
  * An exercise that is being corrected. Its Markdown is the only input. One worker plays it and keeps the forks. Another
  * proposes the goals, and is ended by a correction, so that a step's output never waits for them.
@@ -55,6 +61,7 @@ export class NotebookSession {
     played: 0,
     machines: [],
     assumptions: [],
+    setupFailures: [],
     problems: [],
     lab: null,
     earlierTexts: [],
@@ -99,7 +106,8 @@ export class NotebookSession {
     this.#start(text, null);
   }
 
-  correct(...corrections: readonly Correction[]): void {
+  /** False if the corrected text can't be read. */
+  correct(...corrections: readonly Correction[]): boolean {
     try {
       const text = corrections.reduce((markdown, correction) => corrected(markdown, correction), this.state.text);
       const exercise = readExplicit(text);
@@ -109,8 +117,10 @@ export class NotebookSession {
       const isPlayed = ['building', 'done'].includes(this.state.stage);
       if (isPlayed && corrections.every(({ kind }) => kind === 'confirmPlan')) this.store.setState({ text, exercise });
       else this.#start(text, exercise);
+      return true;
     } catch (error) {
       this.#options.onError(error);
+      return false;
     }
   }
 
@@ -170,14 +180,12 @@ export class NotebookSession {
     if (signal.aborted) return;
     if ('problems' in answer) return this.store.setState({ stage: 'stopped', problems: answer.problems });
 
-    const { markdown, results, assumptions, machines } = answer.value;
+    const { markdown, ...outcome } = answer.value;
     const { isGuide } = this.#options;
     this.#show({ markdown });
     this.store.setState({
-      results,
-      assumptions,
-      machines,
-      played: results.length,
+      ...outcome,
+      played: outcome.results.length,
       progress: null,
       stage: isGuide ? 'done' : 'building',
     });

@@ -19,13 +19,18 @@ import { openExerciseStep, readEditedText, useDraftSession, withoutExercise } fr
 import { GoalsStep } from './GoalsStep';
 import { MachinesStep, SetupStep } from './MachinesStep';
 import { exerciseMessages } from './messages';
-import { type Obstacle, obstacleOf } from './readiness';
+import { applyEdits, type Obstacle, obstacleOf } from './readiness';
 import { Sheet } from './Sheet';
 import { StepTerminal } from './StepTerminal';
 import { TextStep } from './TextStep';
 
 /** Where the author removes it. */
-const STEP_OF: Partial<Record<Obstacle, StepName>> = { names: 'cluster', plan: 'repair', failure: 'repair' };
+const STEP_OF: Partial<Record<Obstacle, StepName>> = {
+  names: 'cluster',
+  setup: 'damage',
+  plan: 'repair',
+  failure: 'repair',
+};
 
 /** The six steps, filled from an exercise. */
 export function ExerciseSteps({ session }: { session: NotebookSession }) {
@@ -39,6 +44,7 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
   const closeTerminal = useCallback(() => openTerminal(undefined), []);
   const open = useCallback(
     (name: StepName) => {
+      if (!applyEdits()) return;
       readEditedText(session);
       closeTerminal();
       openExerciseStep(name);

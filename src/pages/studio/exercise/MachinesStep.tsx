@@ -5,7 +5,9 @@ import { LabError, type Problem } from '../../../lab/format/problem';
 import { readSite } from '../../../lab/format/site/read-site';
 import { useMessages, useTranslate } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
+import { Notes } from '../../shared/notebook/Notes';
 import shared from '../../shared/notebook/notebook.module.css';
+import { usePendingEdit } from '../../shared/notebook/pending-edits';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { DiskTable } from '../../student/sandbox/machines/DiskTable';
 import { type Change, changed, fieldsOf } from '../../student/sandbox/machines/description';
@@ -26,7 +28,7 @@ export function MachinesStep() {
   return (
     <Sheet title={t.machines}>
       <p className="soft">{world ? t.startsIn(world) : t.machinesNote}</p>
-      {nodes && <NodesQuestion nodes={nodes.join(', ')} />}
+      {nodes && <NodesQuestion key={nodes.join()} nodes={nodes.join(', ')} />}
       {settings && <SiteForm key={description} stated={description} />}
     </Sheet>
   );
@@ -37,7 +39,7 @@ export function SetupStep() {
   const t = useMessages(exerciseMessages);
   const translate = useTranslate();
   const before = useNotebook(({ exercise }) => exercise?.settings.before) ?? '';
-  const assumptions = useNotebook((state) => state.assumptions);
+  const { assumptions, setupFailures, stage } = useNotebook((state) => state);
 
   return (
     <Sheet title={t.setup}>
@@ -48,24 +50,26 @@ export function SetupStep() {
           </li>
         ))}
       </ul>
+      <div role="alert">{stage !== 'playing' && <Notes notes={setupFailures} areErrors />}</div>
       <SetupForm key={before} stated={before} />
     </Sheet>
   );
 }
 
-function FormButtons({ guessed }: { guessed: Settings }) {
+function FormButtons({ guessed, discard }: { guessed: Settings; discard: () => void }) {
   const t = useMessages(exerciseMessages);
   const { session } = useNotebookHost();
+  const inferAgain = () => {
+    discard();
+    session.correct({ kind: 'settings', settings: guessed });
+  };
+
   return (
     <div className={shared.buttons}>
       <button type="submit" className="button primary">
         {t.apply}
       </button>
-      <button
-        type="button"
-        className="quiet-button"
-        onClick={() => session.correct({ kind: 'settings', settings: guessed })}
-      >
+      <button type="button" className="quiet-button" onClick={inferAgain}>
         {t.inferAgain}
       </button>
     </div>
@@ -87,16 +91,18 @@ function SiteForm({ stated }: { stated: string }) {
       readSite(description, 'site');
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
-      return setProblems(error.problems);
+      setProblems(error.problems);
+      return false;
     }
 
     const { exercise } = session.state;
     setProblems([]);
-    session.correct(...(exercise ? machineChanges(exercise, namesIn(stated), namesIn(description)) : []), {
+    return session.correct(...(exercise ? machineChanges(exercise, namesIn(stated), namesIn(description)) : []), {
       kind: 'settings',
       settings: { site: yamlFields(description), world: undefined },
     });
   };
+  usePendingEdit(description !== stated, apply);
 
   return (
     <form
@@ -110,7 +116,7 @@ function SiteForm({ stated }: { stated: string }) {
       {fields && <MachineTable fields={fields} change={change} />}
       {fields && <DiskTable fields={fields} change={change} />}
       <Problems problems={problems} />
-      <FormButtons guessed={{ site: undefined, nodes: undefined }} />
+      <FormButtons guessed={{ site: undefined, nodes: undefined }} discard={() => setDescription(stated)} />
     </form>
   );
 }
@@ -120,14 +126,16 @@ function SetupForm({ stated }: { stated: string }) {
   const { session } = useNotebookHost();
   const machine = useNotebook(({ machines }) => machines[0] ?? 'node1');
   const [before, setBefore] = useState(stated);
+  const apply = () => session.correct({ kind: 'settings', settings: { before } });
+  usePendingEdit(before !== stated, apply);
 
   return (
-    <form aria-label={t.setup} action={() => session.correct({ kind: 'settings', settings: { before } })}>
+    <form aria-label={t.setup} action={() => void apply()}>
       <label>
         <InlineCode text={t.setupScript(machine)} />
         <textarea rows={16} spellCheck={false} value={before} onChange={({ target }) => setBefore(target.value)} />
       </label>
-      <FormButtons guessed={{ before: undefined }} />
+      <FormButtons guessed={{ before: undefined }} discard={() => setBefore(stated)} />
     </form>
   );
 }

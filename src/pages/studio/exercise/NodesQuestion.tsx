@@ -1,6 +1,8 @@
+import { useState } from 'react';
 import { useMessages } from '../../messages';
 import { useNotebook, useNotebookHost } from '../../shared/notebook/context';
 import shared from '../../shared/notebook/notebook.module.css';
+import { usePendingEdit } from '../../shared/notebook/pending-edits';
 import { stateNodes } from './draft-session';
 import { exerciseMessages } from './messages';
 import { unconfirmedNames } from './unconfirmed-names';
@@ -10,13 +12,20 @@ export function NodesQuestion({ nodes }: { nodes: string }) {
   const t = useMessages(exerciseMessages);
   const { session } = useNotebookHost();
   const doubted = useNotebook((state) => unconfirmedNames(state).join(', '));
-  const answer = (form: FormData) => stateNodes(session, String(form.get('nodes')).match(/[\w-]+/g) ?? []);
+  const [typed, setTyped] = useState(nodes);
+  const answer = typed.match(/[\w-]+/g) ?? [];
+  usePendingEdit(answer.join(', ') !== nodes);
 
   return (
-    <form className={doubted ? shared.doubt : undefined} action={answer}>
+    <form className={doubted ? shared.doubt : undefined} action={() => stateNodes(session, answer)}>
       <label>
         <strong>{t.nodesQuestion}</strong>{' '}
-        <input key={nodes} name="nodes" required pattern="([a-z][a-z0-9\-]*([, ]+|$))+" defaultValue={nodes} />
+        <input
+          required
+          pattern="([a-z][a-z0-9\-]*([, ]+|$))+"
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+        />
       </label>
       {doubted && <p>{t.doubted(doubted)}</p>}
       <div className={shared.buttons}>

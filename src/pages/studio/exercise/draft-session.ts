@@ -14,7 +14,7 @@ import { needsConfirmation } from '../../shared/notebook/plan-rows';
 import { NotebookSession, type NotebookState } from '../../shared/notebook/session';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { newLabId } from '../drafts/new-lab';
-import { showErrorNotice } from '../notices';
+import { closeErrorNotice, showErrorNotice } from '../notices';
 import { isBefore, type StepName } from '../scenario/steps';
 import { changesFor, editedFiles } from '../scenario/written-files';
 import { withReopenedPlan } from './edited-text';
@@ -33,8 +33,10 @@ const NEW = { isBuiltDifferently: false, step: 'cluster', reached: 'damage' } as
 
 export const useDraftSession = create<DraftSession>()(() => ({ ...NEW, session: null }));
 
-export const openExerciseStep = (step: StepName): void =>
+export function openExerciseStep(step: StepName): void {
+  closeErrorNotice();
   useDraftSession.setState(({ reached }) => ({ step, reached: isBefore(reached, step) ? step : reached }));
+}
 
 /** The exercise with which a built draft was opened, until its author changes something. Meanwhile nothing is written. */
 let keptText: string | null = null;

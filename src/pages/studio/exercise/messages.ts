@@ -10,6 +10,7 @@ const en = {
   text: 'The exercise',
   import: 'Import',
   apply: 'Apply',
+  unapplied: 'A change here isn’t applied yet. Finish it or take it back first.',
   saveText: 'Save as Markdown',
 
   machines: 'Machines, addresses and disks',
@@ -43,6 +44,7 @@ const en = {
   asTasks: 'Hide the commands from students, as tasks',
   obstacles: {
     names: 'In Choose a cluster, answer the question about the machines',
+    setup: 'In Set it up, correct the command that fails',
     plan: 'In Build it, confirm the plan',
     failure: 'In Build it, correct the step that fails, or set it to Show only or Must fail',
     busy: 'The lab is still being built',
@@ -61,6 +63,7 @@ const ko: typeof en = {
   text: '실습 문서',
   import: '가져오기',
   apply: '적용',
+  unapplied: '아직 적용하지 않은 변경이 있습니다. 먼저 변경을 마치거나 취소하십시오.',
   saveText: 'Markdown으로 저장',
 
   machines: '머신, 주소, 디스크',
@@ -94,6 +97,7 @@ const ko: typeof en = {
   asTasks: '명령을 학생에게 숨기고 과제로 내기',
   obstacles: {
     names: '클러스터 선택 단계에서 머신에 대한 질문에 답하십시오',
+    setup: '사전 준비 단계에서 실패하는 명령을 고치십시오',
     plan: '구축하기 단계에서 실행 계획을 확정하십시오',
     failure: '구축하기 단계에서 실패하는 명령을 고치거나 “표시만” 또는 “실패해야 함”을 선택하십시오',
     busy: '아직 실습을 만드는 중입니다',

@@ -8,7 +8,7 @@ import { Pane } from './Pane';
 
 export function LineLink({ at }: { at: Pick<Problem, 'file' | 'line' | 'column'> }) {
   return (
-    <button type="button" className="line-link" onClick={() => showFile(at)}>
+    <button type="button" className="quiet-button" onClick={() => showFile(at)}>
       {at.file}:{at.line}
     </button>
   );

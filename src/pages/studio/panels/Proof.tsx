@@ -7,6 +7,8 @@ import { StatusMark } from '../scenario/StatusMark';
 import { Pane } from './Pane';
 import { LineLink, ProblemList } from './Problems';
 
+const COLOURS = { running: '', cancelled: '', holds: 'is-good', fails: 'is-bad' };
+
 /** The prover's findings, failures first. */
 export function Proof() {
   const t = useMessages(studioMessages);
@@ -23,7 +25,7 @@ export function Proof() {
   const failed = findings.filter(({ holds }) => !holds).length;
   const head = (
     <>
-      <strong role="status" data-proof={state}>
+      <strong role="status" data-proof={state} className={COLOURS[state]}>
         {t.proof[state](findings.length, failed)}
       </strong>
       {state === 'running' && (

@@ -78,7 +78,7 @@ interface CardProps {
 
 function Card({ title, text, isChosen, onChoose, children }: CardProps) {
   return (
-    <button type="button" className={styles.card} aria-current={isChosen} onClick={onChoose}>
+    <button type="button" className={`choice ${styles.card}`} aria-current={isChosen} onClick={onChoose}>
       {children}
       <span>
         <b>{title}</b> <span>{text}</span>

@@ -44,7 +44,7 @@ export function HandOutLinks({ mayHandOut, withSolutions }: { mayHandOut: boolea
             )}
           </div>
           {(link ? linkWarnings(link, studio) : [studio.linkTooLong(LINK_LENGTH_MAX)]).map((warning) => (
-            <p key={warning} className={styles.hint}>
+            <p key={warning} className="soft">
               {warning}
             </p>
           ))}
@@ -65,7 +65,7 @@ export function HandOutLinks({ mayHandOut, withSolutions }: { mayHandOut: boolea
           {t.saveZip}
         </button>
       </div>
-      <p className={styles.hint}>{withSolutions ? studio.linkHolds : t.zipNote}</p>
+      <p className="soft">{withSolutions ? studio.linkHolds : t.zipNote}</p>
     </div>
   );
 }

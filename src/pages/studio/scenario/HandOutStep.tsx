@@ -15,6 +15,7 @@ import { Screen } from './Screen';
 import { StatusMark } from './StatusMark';
 import { runInWorker } from './scenario-worker';
 import { type ScenarioSteps, titleOf } from './steps';
+import lists from './TestStep.module.css';
 import type { ComparisonState } from './use-comparison';
 import { useStepMessages } from './use-step-messages';
 import { Waiting } from './Waiting';
@@ -125,7 +126,7 @@ function Findings({ proof, warnings, isFinal }: FindingsProps) {
   const { startFails, repairPasses, failures, loose, tried, lazy, lacksPcs } = proof;
 
   return (
-    <ul>
+    <ul className={lists.rows}>
       {startFails !== undefined && (
         <>
           <li>

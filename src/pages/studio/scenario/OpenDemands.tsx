@@ -20,7 +20,7 @@ export function OpenDemands({ offers, children }: { offers: readonly Offer[]; ch
   return (
     <section className={styles.open} aria-label={t.title}>
       <strong>{t.title}</strong>
-      <p className={styles.hint}>
+      <p className="soft">
         {t.order} {offers.length > 0 && t.offers}
       </p>
       {offers.map(({ key, text, isTaken, toggle }) => (

@@ -58,7 +58,7 @@ export function RecordedLines({ part, lines, isOpen }: Props) {
         </details>
       )}
       {isOpen && (
-        <button type="button" className={styles.redo} onClick={redo}>
+        <button type="button" className="quiet-button" onClick={redo}>
           {t.redo}
         </button>
       )}
@@ -106,9 +106,9 @@ function Line({ part, line, isOpen, edit }: LineProps) {
             </button>
           </span>
         )}
-        {fails && <span className={styles.warning}>{t.keptFailure}</span>}
+        {fails && <span className="is-warn">{t.keptFailure}</span>}
         {remark && !(hasChoice && isTest) && (
-          <span className={isTest || isRoutine(line) ? undefined : styles.warning}>{t.remarks[remark]}</span>
+          <span className={isTest || isRoutine(line) ? undefined : 'is-warn'}>{t.remarks[remark]}</span>
         )}
       </div>
       {isOpen && <RemoveButton name={text} remove={remove} />}

@@ -1,6 +1,7 @@
 import { useMessages } from '../../messages';
 import { useDraft } from '../drafts/draft';
 import { useDraftSession } from '../exercise/draft-session';
+import { applyEdits } from '../exercise/readiness';
 import { studioMessages } from '../messages';
 import { scenarioMessages } from './messages';
 import { useAreFilesCurrent } from './use-files-current';
@@ -16,7 +17,7 @@ export function StepsSwitch() {
   const areFilesCurrent = useAreFilesCurrent();
   if (!hasSteps || (showsSteps && !(isExercise ? isBuilt : areFilesCurrent))) return null;
 
-  const toggle = () => useDraft.setState({ view: showsSteps ? 'files' : 'steps' });
+  const toggle = () => applyEdits() && useDraft.setState({ view: showsSteps ? 'files' : 'steps' });
 
   return (
     <button type="button" className="bar-button" onClick={toggle}>

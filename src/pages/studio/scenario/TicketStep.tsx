@@ -4,6 +4,7 @@ import type { Comparison, Row, Scenario, Ticket } from '../../../authoring/scena
 import { isDiscreet } from '../../../authoring/scenario/puzzle';
 import { LANGUAGES } from '../../../text/translated';
 import { useTranslate } from '../../messages';
+import { Choice } from '../../shared/notebook/Choice';
 import { useSettings } from '../../shared/state/settings';
 import { OpenDemands } from './OpenDemands';
 import styles from './ScenarioView.module.css';
@@ -30,19 +31,11 @@ export function TicketStep({ scenario, comparison }: { scenario: Scenario; compa
     changeScenario((latest) => ({ ...latest, tickets: written.tickets }));
   };
 
-  const languages = (
-    <span className="segmented">
-      {LANGUAGES.map((each) => (
-        <button key={each} type="button" aria-pressed={each === language} onClick={() => setLanguage(each)}>
-          {t.languages[each]}
-        </button>
-      ))}
-    </span>
-  );
+  const languages = <Choice values={LANGUAGES} names={t.languages} chosen={language} choose={setLanguage} />;
 
   return (
     <Screen title={t.whatStudentsRead} tools={languages}>
-      <p className={styles.hint}>{t.ticketNote}</p>
+      <p className="soft">{t.ticketNote}</p>
       <div className={styles.ticket}>
         <label htmlFor="ticket-title">{t.title}</label>
         <input
@@ -103,7 +96,7 @@ function Demanded({ rows }: { rows: readonly Row[] }) {
 
   return (
     <div className={styles.demanded}>
-      <p className={styles.hint}>{t.demanded}</p>
+      <p className="soft">{t.demanded}</p>
       <ul>
         {items.map(({ id, fault, texts }) => (
           <li key={id}>

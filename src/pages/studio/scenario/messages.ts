@@ -75,8 +75,9 @@ const en = {
   },
   open: {
     title: 'What the test leaves open',
-    order: 'The order of the steps isn’t graded.',
-    offers: 'Tick each value or name that your text asks for.',
+    order: 'The order of the steps isn’t graded. Nor is a name or value that is listed neither here nor in the test.',
+    offers:
+      'Tick each that your text asks for. An unticked one isn’t checked by itself, but the trials may still need it.',
   },
 
   whatStudentsRead: 'What do students read?',
@@ -201,9 +202,10 @@ const ko: typeof en = {
     add: '추가',
   },
   open: {
-    title: '테스트가 확인하지 않는 내용',
-    order: '작업 순서는 채점하지 않습니다.',
-    offers: '본문에서 요구하는 값이나 이름을 선택하십시오.',
+    title: '테스트가 따로 확인하지 않는 내용',
+    order: '작업 순서는 채점하지 않습니다. 여기에도 테스트에도 없는 이름이나 값도 채점하지 않습니다.',
+    offers:
+      '본문에서 요구하는 것을 선택하십시오. 선택하지 않으면 따로 확인하지 않지만, 테스트를 통과하는 데 필요할 수 있습니다.',
   },
 
   whatStudentsRead: '학생이 읽을 내용을 작성하십시오',

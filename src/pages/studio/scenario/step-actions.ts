@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import type { Part, Scenario } from '../../../authoring/scenario/model';
 import { updateSteps, useDraft } from '../drafts/draft';
+import { closeErrorNotice } from '../notices';
 import type { RecordedStep } from '../sandbox/recorder';
 import { isBefore, type ScenarioSteps, type StepName } from './steps';
 
@@ -13,8 +14,10 @@ export function changeSteps(change: (steps: ScenarioSteps) => Partial<ScenarioSt
 export const changeScenario = (change: (scenario: Scenario) => Scenario): void =>
   changeSteps(({ scenario }) => ({ scenario: change(scenario) }));
 
-export const openStep = (step: StepName): void =>
+export function openStep(step: StepName): void {
+  closeErrorNotice();
   changeSteps(({ reached }) => ({ step, reached: isBefore(reached, step) ? step : reached }));
+}
 
 export const setRecording = (part: Part, recording: readonly RecordedStep[]): void =>
   changeSteps(({ recordings }) => ({ recordings: { ...recordings, [part]: recording } }));
