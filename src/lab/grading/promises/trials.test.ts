@@ -72,3 +72,21 @@ test('a node that a service kept apart has taken after a restart is not lost', a
 
   expect(isWorse, detail.en).toBe(false);
 });
+
+test('a node that the service may use only until a restart is lost, whatever runs there', async () => {
+  const world = await typed(
+    pair,
+    [
+      'crm_attribute --node node2 --name ready --update 1 --lifetime reboot',
+      `pcs constraint location web rule score=-INFINITY not_defined ready and '#uname' eq node2`,
+      'pcs resource create other ocf:heartbeat:Dummy',
+      'pcs constraint colocation add other with web -INFINITY',
+      'crm_resource --wait',
+    ].join('; '),
+  );
+
+  expect(await judgePromise(promiseOf({ served: 'web', under: ['kill'] }), world, false)).toMatchObject({
+    isWorse: true,
+    detail: { en: expect.stringContaining('node2 can no longer take over web') },
+  });
+});

@@ -4,6 +4,7 @@ import type { Service } from '../../../analysis/judge/services';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { timesToTry } from '../../../analysis/stress/later-times';
 import { faultTitle } from '../../../analysis/stress/messages';
+import { isRestricted } from '../../../analysis/stress/restrictions';
 import { type LaterTime, machinesOf } from '../../../analysis/stress/topology';
 import type { Fault } from '../../../faults/fault';
 import type { Pause } from '../../../kernel/runtime';
@@ -200,7 +201,8 @@ export class Derivation {
     }
     if (moved && (isPromised || !moved.failure)) return yield* this.#reach('move', steps, moved);
 
-    if (isOccupied(start.baseline, service.id, machine)) return undefined;
+    const isAllowed = () => !isRestricted(start.baseline, service.id, machine);
+    if (isOccupied(start.baseline, service.id, machine) && isAllowed()) return undefined;
 
     if (isPromised && (await afterMove(this.#present.baseline, service, machine))) {
       const symptom = { kind: 'restriction', resource: service.id, node: machine } as const;
