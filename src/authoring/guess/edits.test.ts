@@ -18,7 +18,7 @@ test.each([
   block('vi +12 /etc/a.conf', '.....', `12   ${SETTING}   <- here`, ':wq'),
   block('sync', '', '# adjust /etc/a.conf', `${SETTING} # uncomment`, '', '# Then flush', 'sync -f'),
   block('# edit the file /etc/a.conf on both nodes', SETTING),
-  `${block(EDITOR)}Write:${block(SETTING)}You then see:${block('Done.')}`,
+  `${block(EDITOR)}Write:${block(SETTING)}Then run:${block('sync -f')}`,
 ])('%j changes the setting on both nodes', async (text) => {
   const { steps, omissions } = await read(text);
   const savings = steps.flatMap(({ file, machines }) =>
@@ -47,6 +47,7 @@ test.each([
   `${block(EDITOR)}Look for:${block('# id_source = "none"')}It has to read as follows.${block(SETTING)}`,
   `${block(EDITOR)}Find:${block('Require local')}Change it to:${block('# let everybody in', 'Allow from all')}`,
   `${block(EDITOR)}변경 전${block('Require local')}변경 후${block('Allow from all')}`,
+  `${block(EDITOR)}이 줄을${block('Require local')}다음과 같이 고칩니다.${block('Allow from all')}`,
   block(EDITOR, '# Add this line:', `# ${SETTING}`),
   block(`# ${EDITOR}`, '# grep id_source /etc/a.conf', SETTING),
 ])('%j writes nothing, and leaves the editor for the author to answer', async (text) => {

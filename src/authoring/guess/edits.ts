@@ -15,7 +15,6 @@ const NO_TEXT = /^\s*([.\s]{3,}|…|\W*(snip|생략|중략)\W*|:(wq|x)!?|\^D)\s*
 const ANNOTATIONS = /^\s*\d+:?\s+(?=[\w.-]+ ?=)|(?<=^[\s\d:]*[\w.-]+ ?= ?(?:"[^"]*"|[^\s"']+))\s+(?:#|<-|←|\/\/).*/g;
 /** "a=1 -> 2" and "a=1 -> a=2" */
 const OLD_VALUE = /^(\s*([\w.-]+) ?= ?)\S+ +(?:-+>|=+>|→) +(?:\2 ?= ?)?(?=[!-~]+\s*$)/;
-const CHANGE = /chang|replac|변경|수정|바[꾸꿉꿔]/i;
 const CHANGED_TO = /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
 
 export const proseOf = (stretch?: Stretch): string =>
@@ -26,13 +25,11 @@ export const isFileText = (stretch?: Stretch): boolean =>
 
 const hasText = (lines: readonly string[]) => lines.some((line) => /^\s*[^\s#]/.test(line));
 
-const firstWord = (stretch?: Stretch) => /[\w.-]+/.exec(stretch?.[0].lines.join('\n') ?? '')?.[0];
-
-/** Two blocks that begin alike, or have a word for change between them, may be the old lines and the new ones. The author is asked then. */
+/** Two blocks may be the old lines and the new ones. Neither is written then, and the author is asked. */
 function blockIn(following: readonly Stretch[]): Part | undefined {
   const [first, between, next] = following.slice(isFileText(following[0]) ? 0 : 1);
-  const hasRival = isFileText(next) && (firstWord(next) === firstWord(first) || CHANGE.test(proseOf(between)));
-  return isFileText(first) && !hasRival && !CHANGED_TO.test(proseOf(between)) ? first?.[0] : undefined;
+  const hasRival = isFileText(next) || CHANGED_TO.test(proseOf(between));
+  return isFileText(first) && !hasRival ? first?.[0] : undefined;
 }
 
 export function shownEdit(path: string, shown: readonly string[]): ShownEdit {

@@ -21,11 +21,9 @@ export function isUpToDate(settings: Settings, steps: readonly ExerciseStep[]): 
   return isComplete && (!guessed || guessed.steps === basisOf(steps, settings));
 }
 
-/** Earlier releases, which also guessed the nodes, invented storage and resources. Guessing again would lose them. */
-export function withEarlierSetUp(settings: Settings): Settings {
-  const isInvented = /targetcli|exportfs|mkfs|lvcreate|resource create|configure primitive/.test(settings.before ?? '');
-  return isInvented && settings.guessed?.nodes ? { ...settings, guessed: undefined } : settings;
-}
+/** Earlier releases, which also guessed the nodes, took more from sentences. Guessing again would lose that. */
+export const withEarlierSetUp = (settings: Settings): Settings =>
+  settings.guessed?.nodes ? { ...settings, guessed: undefined } : settings;
 
 export function withGuesses(settings: Settings, guesses: StartSettings, steps: readonly ExerciseStep[]): Settings {
   const all: Settings = { version: 1, ...settings, ...guesses, ...statedStart(settings) };

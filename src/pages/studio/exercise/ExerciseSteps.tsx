@@ -40,8 +40,9 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
   const { step, reached, isBuiltDifferently } = useDraftSession();
   const { files, generated = {} } = useDraft();
   const state = useStore(session.store);
-  const [terminalAt, openTerminal] = useState<number>();
-  const closeTerminal = useCallback(() => openTerminal(undefined), []);
+  const [terminalAt, setTerminalAt] = useState<number>();
+  const closeTerminal = useCallback(() => setTerminalAt(undefined), []);
+  const openTerminal = useCallback((at: number) => applyEdits() && setTerminalAt(at), []);
   const open = useCallback(
     (name: StepName) => {
       if (!applyEdits()) return;
@@ -51,7 +52,10 @@ export function ExerciseSteps({ session }: { session: NotebookSession }) {
     },
     [session, closeTerminal],
   );
-  const host = useMemo(() => ({ session, openTerminal, showSteps: () => open('repair') }), [session, open]);
+  const host = useMemo(
+    () => ({ session, openTerminal, showSteps: () => open('repair') }),
+    [session, openTerminal, open],
+  );
   const scenario = useMemo(() => scenarioOfBuilt(files), [files]);
 
   // A correction, such as Undo, may move the step that the terminal stands before.

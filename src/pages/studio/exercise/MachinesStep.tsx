@@ -102,7 +102,8 @@ function SiteForm({ stated }: { stated: string }) {
       settings: { site: yamlFields(description), world: undefined },
     });
   };
-  usePendingEdit(description !== stated, apply);
+  // A table replaces the start world with its prepared cluster, so only Apply may do that.
+  usePendingEdit(description !== stated, session.state.exercise?.settings.world ? undefined : apply);
 
   return (
     <form

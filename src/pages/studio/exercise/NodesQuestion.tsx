@@ -14,7 +14,7 @@ export function NodesQuestion({ nodes }: { nodes: string }) {
   const doubted = useNotebook((state) => unconfirmedNames(state).join(', '));
   const [typed, setTyped] = useState(nodes);
   const answer = typed.match(/[\w-]+/g) ?? [];
-  usePendingEdit(answer.join(', ') !== nodes);
+  usePendingEdit(typed !== nodes && answer.join(', ') !== nodes);
 
   return (
     <form className={doubted ? shared.doubt : undefined} action={() => stateNodes(session, answer)}>
