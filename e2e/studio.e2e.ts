@@ -171,7 +171,7 @@ test('the manual is read offline, by keyboard', async ({ page, context }) => {
   await expect(heading('For instructors')).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await expect(heading('Deployment')).toBeFocused();
+  await expect(heading('HTTPS')).toBeFocused();
   await manual.getByRole('navigation').getByRole('link', { name: 'Writing labs' }).press('Enter');
   await manual.getByRole('link', { name: 'locks' }).press('Enter');
   await expect(heading('Locks')).toBeFocused();

@@ -29,7 +29,9 @@ export default function InstructorsPage() {
       <Steps steps={course.day} />
       {hasOtherPages && (
         <p>
-          <a href={`studio.html${manualLink({ path: FIRST_PAGE })}`}>{course.guide}</a>
+          <a className="button" href={`studio.html${manualLink({ path: FIRST_PAGE })}`}>
+            {course.guide}
+          </a>
         </p>
       )}
       <h2>{t.assignments}</h2>
