@@ -13,12 +13,13 @@ import shared from '../../shared/notebook/notebook.module.css';
 import { useDraft } from '../drafts/draft';
 import { AddCheck } from '../scenario/AddCheck';
 import { OpenDemands } from '../scenario/OpenDemands';
+import { RemoveButton } from '../scenario/RemoveButton';
 import { useStepMessages } from '../scenario/use-step-messages';
 import { Watch } from '../scenario/Watch';
 import { buildAgain, useDraftSession } from './draft-session';
 import styles from './exercise.module.css';
 import { GoalRow } from './GoalRow';
-import { changeGoal, setBroken } from './grading';
+import { changeGoal, setListed } from './grading';
 import { exerciseMessages } from './messages';
 import { Sheet } from './Sheet';
 
@@ -28,7 +29,12 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
   const { addCheck } = useStepMessages();
   const { session } = useNotebookHost();
   const lab = useNotebook((state) => state.lab);
-  const { goals = {}, broken = [], nodes = [] } = useNotebook(({ exercise }) => exercise?.settings) ?? {};
+  const {
+    goals = {},
+    accepted = [],
+    broken = [],
+    nodes = [],
+  } = useNotebook(({ exercise }) => exercise?.settings) ?? {};
   const isBuiltDifferently = useDraftSession((draft) => draft.isBuiltDifferently);
   const [opened, open] = useState<RowPicture | 'check'>();
   const close = useCallback(() => open(undefined), []);
@@ -66,7 +72,7 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
           <input
             type="checkbox"
             checked={broken.includes(name)}
-            onChange={({ target }) => setBroken(session, name, target.checked)}
+            onChange={({ target }) => setListed(session, 'broken', name, target.checked)}
           />{' '}
           {t.meantToFail(name)}
         </label>
@@ -76,6 +82,12 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
           <GoalRow key={goal.key} goal={goal} isOwn={!proposed.includes(goal.key)} watch={open} />
         ))}
       </ul>
+      {accepted.map((script, at) => (
+        <p key={script} title={script}>
+          {t.accepted(at + 1)}
+          <RemoveButton name={t.accepted(at + 1)} remove={() => setListed(session, 'accepted', script, false)} />
+        </p>
+      ))}
       <OpenDemands offers={offers}>
         <Notes notes={lab.notes} source={lab.files[EXERCISE_FILE]} />
       </OpenDemands>

@@ -11,8 +11,13 @@ export function changeGoal(session: NotebookSession, id: string, fields: Fields 
   session.correct({ kind: 'settings', settings: { goals: goals.size > 0 ? Object.fromEntries(goals) : undefined } });
 }
 
-export function setBroken(session: NotebookSession, name: string, isBroken: boolean): void {
-  const others = session.state.exercise?.settings.broken?.filter((each) => each !== name) ?? [];
-  const names = isBroken ? [...others, name] : others;
-  session.correct({ kind: 'settings', settings: { broken: names.length > 0 ? names : undefined } });
+export function setListed(
+  session: NotebookSession,
+  list: 'accepted' | 'broken',
+  item: string,
+  isListed: boolean,
+): void {
+  const others = session.state.exercise?.settings[list]?.filter((each) => each !== item) ?? [];
+  const items = isListed ? [...others, item] : others;
+  session.correct({ kind: 'settings', settings: { [list]: items.length > 0 ? items : undefined } });
 }

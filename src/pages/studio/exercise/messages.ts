@@ -35,6 +35,7 @@ const en = {
   goal: 'Goal:',
   promise: 'Promise:',
   reword: 'Reword',
+  accepted: (number: number) => `Solution ${number}, which should pass`,
 
   whichCommands: 'Your commands are the solution',
   backToPlan: 'Back to the plan',
@@ -88,6 +89,7 @@ const ko: typeof en = {
   goal: '목표:',
   promise: '보장 조건:',
   reword: '문구 수정',
+  accepted: (number) => `통과해야 하는 풀이 ${number}`,
 
   whichCommands: '문서의 명령이 풀이가 됩니다',
   backToPlan: '실행 계획으로',
