@@ -79,11 +79,11 @@ goals:
       - holds: >-
           resources('Filesystem directory=/var/www/html').all(r, r.machines.all(m,
           !('drbd0' in machines[m].mounted) || file(m, '/var/www/html/orders/1001').contains('2 chairs for Han')))
-        otherwise: {ko: 주문 1001이 없어졌습니다. 실행 취소하거나 실습을 초기화하십시오., en: 'Order 1001 is gone. Undo, or reset the lab.'}
+        otherwise: {ko: 주문 1001이 없어졌습니다. 실행 취소하거나 처음부터 다시 시작하십시오., en: 'Order 1001 is gone. Undo, or start over.'}
       - holds: size(resources('drbd')) == 0 || size(resources('stonith')) + size(resources('website')) > 0
         otherwise:
-          ko: 펜스 장치와 website가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 실행 취소하거나 실습을 초기화하십시오.
-          en: The fence device and website are gone, as after pushing a CIB that began as an empty file. Undo, or reset the lab.
+          ko: 펜스 장치와 website가 없어졌습니다. 빈 파일에서 시작한 CIB를 적용하면 이렇게 됩니다. 실행 취소하거나 처음부터 다시 시작하십시오.
+          en: The fence device and website are gone, as after pushing a CIB that began as an empty file. Undo, or start over.
 
   - id: fencing
     guard: true

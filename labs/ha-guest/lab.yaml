@@ -61,8 +61,8 @@ goals:
       - each: *nodes
         holds: "!('shop' in machines.$node.guests) || machines.$node.guests['shop'] != 'failed'"
         otherwise:
-          ko: $node의 게스트가 고장 났습니다. 스토리지를 확인하고 재시작합니다. 두 노드에서 동시에 실행된 적이 있다면 디스크가 손상된 것이므로 실행 취소하거나 실습을 초기화하십시오.
-          en: The guest on $node has failed. Check its storage, and restart it. If it ever ran on both nodes at once, its disk is damaged, so undo or reset the lab.
+          ko: $node의 게스트가 고장 났습니다. 스토리지를 확인하고 재시작합니다. 두 노드에서 동시에 실행된 적이 있다면 디스크가 손상된 것이므로 실행 취소하거나 처음부터 다시 시작하십시오.
+          en: The guest on $node has failed. Check its storage, and restart it. If it ever ran on both nodes at once, its disk is damaged, so undo or start over.
 
 hints:
   - goal: path
