@@ -4,7 +4,6 @@ import type { Service } from '../../../analysis/judge/services';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { timesToTry } from '../../../analysis/stress/later-times';
 import { faultTitle } from '../../../analysis/stress/messages';
-import { isRestricted } from '../../../analysis/stress/restrictions';
 import { type LaterTime, machinesOf } from '../../../analysis/stress/topology';
 import type { Fault } from '../../../faults/fault';
 import type { Pause } from '../../../kernel/runtime';
@@ -201,8 +200,7 @@ export class Derivation {
     }
     if (moved && (isPromised || !moved.failure)) return yield* this.#reach('move', steps, moved);
 
-    const isAllowed = () => !isRestricted(start.baseline, service.id, machine);
-    if (isOccupied(start.baseline, service.id, machine) && isAllowed()) return undefined;
+    if (isOccupied(start.baseline, service.id, machine)) return undefined;
 
     if (isPromised && (await afterMove(this.#present.baseline, service, machine))) {
       const symptom = { kind: 'restriction', resource: service.id, node: machine } as const;
