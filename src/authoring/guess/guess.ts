@@ -16,7 +16,7 @@ import { captures, unique } from '../patterns';
 import { inCourseWorld } from './course-worlds';
 import { asidesIn } from './exercise';
 import { explicitBody } from './explicit-body';
-import { isUpToDate, statedStart, withEarlierSetUp, withGuesses } from './guessed-settings';
+import { isUpToDate, statedStart, withGuesses } from './guessed-settings';
 import { type Omission, omissionsIn } from './omissions';
 import { checkCount, type Document, onOwnSite, type Staging } from './reading';
 import { namesNoMachine } from './stated';
@@ -112,7 +112,7 @@ export async function guessExercise(document: Document, options: GuessOptions = 
   const asked = doubted.length > 0 && !options.isGuide && { invented: unique([...(given.invented ?? []), ...doubted]) };
   const start: Settings = isUpToDate(given, steps)
     ? { version: 1, ...given }
-    : withGuesses({ ...withEarlierSetUp(given), ...asked, nodes }, { site, before, password }, steps);
+    : withGuesses({ ...given, ...asked, nodes }, { site, before, password }, steps);
 
   const hasGuesses = !options.isGuide && statementOf(steps) !== statementOf(readExplicit(source.text).steps);
   const settings = hasGuesses ? { ...start, unconfirmed: true } : start;

@@ -1,22 +1,46 @@
 import { expect, test } from 'vitest';
-import { checksum } from '../explicit/checksum';
-import { withEarlierSetUp, withGuesses } from './guessed-settings';
+import { checksum, isGuessed } from '../explicit/checksum';
+import { corrected } from '../explicit/correct';
+import type { Correction } from '../explicit/model';
+import { withStatedNodes } from '../explicit/nodes';
+import { readExplicit } from '../explicit/read';
+import { guessExercise } from './guess';
+import { readDocument } from './reading';
 
-const before = 'node1# vgcreate vg /dev/sdb\n';
+const TEXT = '# Lab\n\n```sh oak\npcs cluster setup c oak elm\n```\n\n```sh oak\nuptime\n```\n';
+const INVENTED = 'oak# vgcreate vg /dev/sdb\n';
+const EDIT: Correction = { kind: 'text', step: 1, text: 'hostname' };
 
-test.each([
-  ['1.4', { nodes: checksum(['node1']) }, before],
-  ['today', {}, ''],
-])('when the steps of a draft of %s change twice, with the guesses %j, its set-up becomes %j', (_, guesses, kept) => {
-  const stored = { before, guessed: { steps: '', ...guesses, before: checksum(before) } };
-  const guessedAgain = (settings: object) => withGuesses(withEarlierSetUp(settings), { before: '' }, []);
+const guessed = async (text: string) => (await guessExercise(await readDocument({ file: 'lab.md', text }))).markdown;
+const settingsOf = (text: string) => readExplicit(text).settings;
+const after = (text: string, correction: Correction) => guessed(corrected(text, correction));
 
-  expect(guessedAgain(guessedAgain(stored)).before).toBe(kept);
+/** A draft whose guessed set-up no command asks for. `basis` names the checksum of its steps. */
+async function draftWith(basis: 'steps' | 'commands'): Promise<string> {
+  const text = await guessed(TEXT);
+  const { commands = '', ...sums } = settingsOf(text).guessed ?? {};
+  const settings = { before: INVENTED, guessed: { [basis]: commands, ...sums, before: checksum(INVENTED) } };
+  return corrected(text, { kind: 'settings', settings });
+}
+
+test('a guessed set-up follows the steps', async () => {
+  const draft = await draftWith('commands');
+
+  expect(settingsOf(await guessed(draft)).before).toBe(INVENTED);
+  expect(settingsOf(await after(draft, EDIT)).before).not.toContain('vgcreate');
 });
 
-test('a 1.4 draft keeps a disk that only a sentence names', () => {
-  const site = { machines: [{ name: 'oak' }], disks: [{ name: 'sdc', machines: ['oak'] }] };
-  const stored = { site, guessed: { steps: '', nodes: checksum(['oak']), site: checksum(site) } };
+test("a 1.4 draft keeps its set-up when a step changes, and it doesn't become the author's", async () => {
+  const settings = settingsOf(await after(await draftWith('steps'), EDIT));
 
-  expect(withGuesses(withEarlierSetUp(stored), { site: { machines: site.machines } }, []).site).toEqual(site);
+  expect(settings.before).toBe(INVENTED);
+  expect(isGuessed(settings, 'before')).toBe(true);
+});
+
+test('a 1.4 draft gains a machine for a further node, also after a step has changed', async () => {
+  const edited = await after(await draftWith('steps'), EDIT);
+  const settings = withStatedNodes(settingsOf(edited), ['oak', 'elm', 'ash']);
+  const { site } = settingsOf(await after(edited, { kind: 'settings', settings }));
+
+  expect(JSON.stringify(site)).toContain('"ash"');
 });

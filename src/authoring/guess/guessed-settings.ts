@@ -15,20 +15,17 @@ function basisOf(steps: readonly ExerciseStep[], { site, world }: Settings): str
 export const statedStart = (settings: Settings): StartSettings =>
   Object.fromEntries(FIELDS.flatMap((field) => (isGuessed(settings, field) ? [] : [[field, settings[field]]])));
 
+/** Before 2.0.0, a start took more from sentences, and had no checksum `commands`. Guessing it again would lose that. */
 export function isUpToDate(settings: Settings, steps: readonly ExerciseStep[]): boolean {
   const { site, world, nodes, before, guessed } = settings;
   const isComplete = (site ?? world) !== undefined && nodes !== undefined && before !== undefined;
-  return isComplete && (!guessed || guessed.steps === basisOf(steps, settings));
+  return isComplete && (!guessed?.commands || guessed.commands === basisOf(steps, settings));
 }
-
-/** Earlier releases, which also guessed the nodes, took more from sentences. Guessing again would lose that. */
-export const withEarlierSetUp = (settings: Settings): Settings =>
-  settings.guessed?.nodes ? { ...settings, guessed: undefined } : settings;
 
 export function withGuesses(settings: Settings, guesses: StartSettings, steps: readonly ExerciseStep[]): Settings {
   const all: Settings = { version: 1, ...settings, ...guesses, ...statedStart(settings) };
   const sums = FIELDS.flatMap((field) =>
     isGuessed(settings, field) && all[field] !== undefined ? [[field, checksum(all[field])]] : [],
   );
-  return { ...all, guessed: { steps: basisOf(steps, all), ...Object.fromEntries(sums) } };
+  return { ...all, guessed: { commands: basisOf(steps, all), ...Object.fromEntries(sums) } };
 }

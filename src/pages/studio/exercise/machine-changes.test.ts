@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { checksum } from '../../../authoring/explicit/checksum';
 import { corrected } from '../../../authoring/explicit/correct';
 import { readExplicit } from '../../../authoring/explicit/read';
 import { machineChanges, nodeChanges } from './machine-changes';
@@ -12,6 +13,16 @@ function readingsOn(machines: string[], changes = machineChanges) {
 
 test('steps follow a renamed machine', () => {
   expect(readingsOn(['web1', 'db'])).toMatchObject([{ machines: ['web1', 'db'] }, { machines: ['db'], doubts: [] }]);
+});
+
+test.each([
+  ['guessed', checksum('web2# touch c'), undefined],
+  ['edited', checksum(''), 'web2# touch c'],
+])('after a renaming, a set-up that was %s with the checksum %s is %j', (_, sum, wanted) => {
+  const text = corrected(TEXT, { kind: 'settings', settings: { before: 'web2# touch c', guessed: { before: sum } } });
+  const corrections = machineChanges(readExplicit(text), ['web1', 'web2'], ['web1', 'db']);
+
+  expect(readExplicit(corrections.reduce(corrected, text)).settings.before).toBe(wanted);
 });
 
 test('a step whose only machine is removed becomes a question', () => {

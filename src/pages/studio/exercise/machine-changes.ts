@@ -1,12 +1,14 @@
+import { isGuessed } from '../../../authoring/explicit/checksum';
 import type { Correction, ExplicitExercise } from '../../../authoring/explicit/model';
 import { readAs } from '../../shared/notebook/readings';
 
 /** Lets the steps follow a machine that was renamed or removed. A step that loses its only machine becomes a question. */
 export function machineChanges(
-  { steps, settings: { nodes } }: ExplicitExercise,
+  { steps, settings }: ExplicitExercise,
   before: readonly string[],
   after: readonly string[],
 ): Correction[] {
+  const { nodes } = settings;
   const gone = before.filter((name) => !after.includes(name));
   const added = after.filter((name) => !before.includes(name));
   const isAffected = (names: readonly string[]) => names.some((name) => gone.includes(name));
@@ -25,6 +27,8 @@ export function machineChanges(
     });
 
   if (nodes && isAffected(nodes)) corrections.push({ kind: 'settings', settings: { nodes: followed(nodes) } });
+  if (gone.length > 0 && isGuessed(settings, 'before'))
+    corrections.push({ kind: 'settings', settings: { before: undefined } });
   return corrections;
 }
 
