@@ -48,6 +48,8 @@ test.each([
   `${block(EDITOR)}Find:${block('Require local')}Change it to:${block('# let everybody in', 'Allow from all')}`,
   `${block(EDITOR)}변경 전${block('Require local')}변경 후${block('Allow from all')}`,
   `${block(EDITOR)}이 줄을${block('Require local')}다음과 같이 고칩니다.${block('Allow from all')}`,
+  `${block(EDITOR)}In /etc/a.conf, change this line:${block('Require local')}to${block('Allow from all')}`,
+  `${block(EDITOR)}Write:${block(SETTING)}You then see:${block('Done.')}`,
   block(EDITOR, '# Add this line:', `# ${SETTING}`),
   block(`# ${EDITOR}`, '# grep id_source /etc/a.conf', SETTING),
 ])('%j writes nothing, and leaves the editor for the author to answer', async (text) => {
@@ -55,6 +57,15 @@ test.each([
 
   expect(steps.filter(({ file }) => file)).toEqual([]);
   expect(steps).toContainEqual(expect.objectContaining({ command: EDITOR, opensEditor: false }));
+});
+
+test('a second block for another file is no rival of the first', async () => {
+  const { steps } = await read(`${block(EDITOR)}Write:${block(SETTING)}Then create /etc/b.conf:${block('size = 2')}`);
+
+  expect(steps.flatMap(({ file }) => file ?? [])).toMatchObject([
+    { path: '/etc/a.conf', lines: [SETTING] },
+    { path: '/etc/b.conf', lines: ['size = 2'] },
+  ]);
 });
 
 test('a described setting that the file lacks is not written', () => {

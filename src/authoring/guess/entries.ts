@@ -158,15 +158,13 @@ export function entriesOf({ lines, line: first, info }: Part, isCommand: IsComma
   return entries;
 }
 
+const outsideBlocks = (line: number) => ({ line, comments: [], input: [], answers: [], output: [] });
+
 /** Stands for an edit for which the text gives no command. */
 export const editorEntry = (path: string, line: number): Entry => ({
   hosts: [],
   command: `vi ${path}`,
-  line,
-  comments: [],
-  input: [],
-  answers: [],
-  output: [],
+  ...outsideBlocks(line),
 });
 
 const isInTargetShell = (entry?: Entry) =>
@@ -202,11 +200,7 @@ export function inlineEntries({ lines, line: first }: Part, isCommand: IsCommand
         isInstruction(before, start.command, after) &&
         !isForReference(text.slice(Math.max(0, index - LEAD_MAX), index)),
       command: plain(start.command),
-      line,
-      comments: [],
-      input: [],
-      answers: [],
-      output: [],
+      ...outsideBlocks(line),
     };
   });
 }
