@@ -83,10 +83,11 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
         ))}
       </ul>
       {accepted.map((script, at) => (
-        <p key={script} title={script}>
-          {t.accepted(at + 1)}
+        <details key={script}>
+          <summary>{t.accepted(at + 1)}</summary>
+          <code>{script}</code>
           <RemoveButton name={t.accepted(at + 1)} remove={() => setListed(session, 'accepted', script, false)} />
-        </p>
+        </details>
       ))}
       <OpenDemands offers={offers}>
         <Notes notes={lab.notes} source={lab.files[EXERCISE_FILE]} />
