@@ -2,15 +2,11 @@ import { expect, it } from 'vitest';
 import { fieldsOf, withItems } from './lab-yaml';
 
 it.each([
-  ['id:   a', 'id:   a\n\ngoals:\n  - id: b\n'],
-  ['goals: [] # none\nexam: []\n', 'goals: # none\n  - id: b\nexam: []\n'],
-  ['goals:\nexam: []\n', 'goals:\n  - id: b\nexam: []\n'],
-  ['goals: # none\n', 'goals: # none\n  - id: b\n'],
+  ['id:   a\n', 'id:   a\n\ngoals:\n  - id: b\n'],
+  ['goals: []\nexam: []\n', 'goals:\n  - id: b\nexam: []\n'],
   ['goals: [{id: a}]\n', 'goals:\n  - id: a\n  - id: b\n'],
-  ['goals:\n- {id:  a} # mine\n\n# trials\nexam: []\n', 'goals:\n- {id:  a} # mine\n- id: b\n\n# trials\nexam: []\n'],
-  ['goals:\n    - id: >-\n        a', 'goals:\n    - id: >-\n        a\n    - id: b\n'],
-  ['goals: [\n', null],
-  ['goals: many\n', null],
+  ['goals:\n  - {id:  a}\n\nexam: []\n', 'goals:\n  - {id:  a}\n  - id: b\n\nexam: []\n'],
+  ['goals:\n  - id: >-\n      a\n', 'goals:\n  - id: >-\n      a\n  - id: b\n'],
 ])('adds to %j and leaves the rest as it was written', (source, wanted) => {
   expect(withItems(source, 'goals', [{ id: 'b' }])).toBe(wanted);
 });

@@ -1,11 +1,11 @@
-import { Document, isMap, isNode, isScalar, isSeq, parseDocument, visit } from 'yaml';
+import { Document, isMap, isScalar, isSeq, parseDocument, visit } from 'yaml';
 import { recover } from '../kernel/expected-errors';
 import { LIMITS } from '../lab/format/limits';
 import { isTooDeep } from '../lab/format/reading/depth';
 import { variablesSchema } from '../lab/format/schema';
 import { type Values, valuesOf } from '../lab/format/variables';
 
-/** Reads lab.yaml leniently while it is being edited, and appends to it without reformatting the author's text. */
+/** Reads lab.yaml leniently while it is being edited, and writes one. */
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -55,28 +55,21 @@ export function yamlText(value: unknown): string {
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
-/** Appends items to a top-level list. Returns null if the file is invalid or the value is not a list. */
-export function withItems(source: string, key: string, items: readonly unknown[]): string | null {
+/** Appends items to a top-level list of a generated lab.yaml. The rest keeps its text, with which drafts are compared. */
+export function withItems(source: string, key: string, items: readonly unknown[]): string {
   if (items.length === 0) return source;
-  const text = source.endsWith('\n') ? source : `${source}\n`;
-  const document = parseDocument(text);
-  const top = document.contents;
-  if (document.errors.length > 0 || !isMap(top) || top.flow) return null;
-  const list = top.get(key, true) as unknown;
-  const block = (all: readonly unknown[], indent = 2) =>
+  const document = parseDocument(source);
+  const list = document.get(key, true);
+  const block = (all: readonly unknown[]) =>
     all
       .map((item) => (typeof item === 'string' ? `- ${yamlText(item)}` : yamlText([item])))
       .join('')
-      .replace(/^(?=.)/gm, ' '.repeat(indent));
-  if (!isNode(list) || !list.range) return `${text}\n${key}:\n${block(items)}`;
+      .replace(/^(?=.)/gm, '  ');
+  if (!isSeq(list) || !list.range) return `${source}\n${key}:\n${block(items)}`;
   const [from, to] = list.range;
-  const next = text.indexOf('\n', to - 1) + 1;
-  if (isSeq(list) && !list.flow)
-    return text.slice(0, next) + block(items, from - text.lastIndexOf('\n', from) - 1) + text.slice(next);
-  const existing: unknown = list.toJS(document) ?? [];
-  if (!Array.isArray(existing)) return null;
-  const comment = text.slice(to, next).replace(/^#/, ' #');
-  return text.slice(0, from).trimEnd() + comment + block([...existing, ...items]) + text.slice(next);
+  const next = source.indexOf('\n', to - 1) + 1;
+  if (!list.flow) return source.slice(0, next) + block(items) + source.slice(next);
+  return `${source.slice(0, from).trimEnd()}\n${block([...list.toJS(document), ...items])}${source.slice(next)}`;
 }
 
 /** Derives an id from `name` that is not in `taken`. */

@@ -21,7 +21,7 @@ const find = (id: string) => course.lab(id);
 async function withProposals(draft: LabFiles) {
   const start = await labWorld(readLab(null, setupOnlyLab(draft)), 1, find);
   const { proposals, tolerated } = await propose(draft, start, expandRanges(parseScript(draft['solution.sh'] ?? '')));
-  const source = addProposals(draft['lab.yaml'] ?? '', proposals, tolerated) ?? '';
+  const source = addProposals(draft['lab.yaml'] ?? '', proposals, tolerated);
   return { files: { ...draft, 'lab.yaml': source }, source, proposals };
 }
 

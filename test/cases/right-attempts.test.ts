@@ -22,8 +22,8 @@ const find = (id: string) => course.lab(id);
 async function built(draft: LabFiles) {
   const start = await labWorld(readLab(null, setupOnlyLab(draft)), 1, find);
   const { proposals, tolerated, exempt, waived } = await propose(draft, start, stepsOf(draft['solution.sh'] ?? ''));
-  const source = addProposals(draft['lab.yaml'] ?? '', proposals, tolerated) ?? '';
-  const files = { ...draft, 'lab.yaml': withItems(source, 'exempt', exempt) ?? '' };
+  const source = addProposals(draft['lab.yaml'] ?? '', proposals, tolerated);
+  const files = { ...draft, 'lab.yaml': withItems(source, 'exempt', exempt) };
 
   const tried = (script: string) => tryAttempt(files, start, script);
   return { files, proposals, tried, waived: waived.map(({ text }) => text.en) };

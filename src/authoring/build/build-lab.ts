@@ -93,7 +93,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
   const proposals = keptProposals(proposed, settings.goals);
   const ids = [...idsFor(proposals)];
   const { source: graded, orphans } = withChangedGoals(
-    addProposals(ungraded, proposals, proposed.tolerated, language) ?? ungraded,
+    addProposals(ungraded, proposals, proposed.tolerated, language),
     ids.map(([, goal]) => goal),
     settings.goals,
   );
@@ -124,7 +124,7 @@ export async function buildLab(markdown: string, options: BuildOptions): Promise
   });
   const files = {
     ...draft,
-    'lab.yaml': withItems(graded, 'exempt', exempt) ?? graded,
+    'lab.yaml': withItems(graded, 'exempt', exempt),
     [`${language}.md`]: text,
     'solution.sh': solutionText(rehearsal.steps, language),
     [EXERCISE_FILE]: markdown,

@@ -35,5 +35,5 @@ export function withChangedGoals(source: string, ids: readonly string[], changes
     Object.keys(fields).every((key) => WORDING.includes(key)) ? id : [],
   );
   const added = others.flatMap(([id, fields]) => (orphans.includes(id) ? [] : { id, ...fields }));
-  return { source: withItems(changed ?? source, 'goals', added) ?? source, orphans };
+  return { source: withItems(changed ?? source, 'goals', added), orphans };
 }

@@ -19,7 +19,7 @@ const NO_TEXT = asTranslated('-');
 
 const compiled = memoize((json: string) => {
   const goal = { id: 'candidate', text: NO_TEXT, ...JSON.parse(json) };
-  return gradableLab({ 'lab.yaml': withItems(blankLab()['lab.yaml'] ?? '', 'goals', [goal]) ?? '' })?.goals[0];
+  return gradableLab({ 'lab.yaml': withItems(blankLab()['lab.yaml'] ?? '', 'goals', [goal]) })?.goals[0];
 }, GOALS_KEPT);
 
 export const isMet = async ({ checks }: Goal, world: World): Promise<boolean> =>

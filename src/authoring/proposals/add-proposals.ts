@@ -16,13 +16,12 @@ export function idsFor(proposals: readonly Proposal[]): Map<Proposal, string> {
   return ids;
 }
 
-/** Adds proposals to lab.yaml. Returns null if the file can't be extended. */
 export function addProposals(
   source: string,
   chosen: readonly Proposal[],
   tolerated: Tolerated,
   language?: Language,
-): string | null {
+): string {
   const goals = [...idsFor(chosen)].flatMap(([{ goal }, id]) =>
     goal ? { id, ...(language ? inOneLanguage(goal, language) : goal) } : [],
   );
@@ -30,8 +29,7 @@ export function addProposals(
     promise ? { ...(language && TITLES_PROMISES[language] && { title: text[language] }), ...promise } : [],
   );
   const withGoals = withItems(source, 'goals', goals);
-  const withPromises = withGoals && withItems(withGoals, 'promises', promises);
-  return withPromises && withTolerated(withPromises, tolerated);
+  return withTolerated(withItems(withGoals, 'promises', promises), tolerated);
 }
 
 const inOneLanguage = (goal: ProposedGoal, language: Language) => ({
@@ -45,5 +43,5 @@ function withTolerated(source: string, wanted: Tolerated): string {
   if (wanted === 'all') return tolerated ? source : `${source}\ntolerated: all # no cluster\n`;
 
   const added = wanted.filter((item) => !(Array.isArray(tolerated) && tolerated.includes(item)));
-  return withItems(source, 'tolerated', added) ?? source;
+  return withItems(source, 'tolerated', added);
 }

@@ -76,7 +76,7 @@ export class PromiseChooser {
   }
 
   #candidateOf(proposal: Proposal): Candidate<Attempt> & { proposal: Proposal } {
-    const lab = gradableLab({ 'lab.yaml': addProposals(this.source, [proposal], []) ?? '' });
+    const lab = gradableLab({ 'lab.yaml': addProposals(this.source, [proposal], []) });
     const trial = lab?.exam.findLast((each) => each.promise);
     const isMetBy = async ({ end }: Attempt) =>
       trial !== undefined && (await runTrial(trial, end)).verdict === 'passed';

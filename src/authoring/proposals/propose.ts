@@ -81,7 +81,7 @@ export async function propose(
   const proposals = proposalsOf(goals, steps);
 
   onProgress?.({ stage: 'faults', done: 0, of: 2 });
-  const withGoals = addProposals(source, proposals, []) ?? '';
+  const withGoals = addProposals(source, proposals, []);
   const lab = gradableLab({ ...files, 'lab.yaml': withGoals }) ?? undefined;
   const tolerances = await tolerancesFor({ ...context, world: solved.end }, right, lab);
   const selectorOf = (id: string) => {
