@@ -174,6 +174,8 @@ const en = {
       `Last seen active on both ${nodes}: ${names}. The split brain may still be going on.`,
     unfenced: (node: string) =>
       `The cluster took over from ${node}, and these files show no successful fencing then or since. Check stonith-enabled and the fence devices.`,
+    refuted: (node: string) =>
+      `The cluster took over from ${node} because an administrator declared it down while it was running. Switch a node off before \`pcs stonith confirm\` or \`pcs quorum unblock\`.`,
   },
   evidence: 'Evidence',
   notes: 'Notes',
@@ -350,6 +352,8 @@ const ko: typeof en = {
       `마지막 기록에서 ${nodes} 양쪽에 활성화되어 있던 리소스: ${names}. 스플릿 브레인이 계속되고 있을 수 있습니다.`,
     unfenced: (node) =>
       `클러스터가 ${node} 노드의 리소스를 넘겨받았지만, 그때나 그 뒤에 펜싱이 성공한 기록은 이 파일에 없습니다. stonith-enabled 속성과 펜스 장치를 확인하십시오.`,
+    refuted: (node) =>
+      `${node} 노드가 동작 중인데 관리자가 꺼졌다고 선언해서 클러스터가 리소스를 넘겨받았습니다. \`pcs stonith confirm\`이나 \`pcs quorum unblock\`을 실행하기 전에 노드를 먼저 끄십시오.`,
   },
   evidence: '근거',
   notes: '참고',

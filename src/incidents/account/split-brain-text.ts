@@ -58,7 +58,12 @@ export function missingFencing(splits: readonly SplitBrain[], events: readonly S
   if (!last) return [];
 
   const { loss, start } = last;
-  if (ofKind(events, 'fencing').some(({ outcome, time }) => outcome === 'done' && time > start.time)) return [];
+  const fencing = ofKind(events, 'fencing');
+  const refuted = fencing.find(
+    ({ outcome, node, doneAt }) => outcome === 'refuted' && node === loss.node && (doneAt ?? 0) >= loss.time,
+  );
+  if (refuted) return [statement(({ t, nodes }) => t.splitBrain.refuted(nodes([loss.node])), refuted.sources)];
+  if (fencing.some(({ outcome, time }) => outcome === 'done' && time > start.time)) return [];
 
   return [statement(({ t, nodes }) => t.splitBrain.unfenced(nodes([loss.node])), [...loss.sources, ...start.sources])];
 }

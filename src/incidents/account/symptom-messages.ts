@@ -45,7 +45,8 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     lockup: (node) => `The kernel on ${node} reported a stuck CPU (soft lockup).`,
     ioError: (node, device) => `${node} had I/O errors on ${device}.`,
     interfaceDown: (node, name) => `The interface ${name} of ${node} lost its link.`,
-    splitBrain: (node) => `DRBD on ${node} found a split brain and disconnected.`,
+    splitBrain: (node) =>
+      `DRBD on ${node} found a split brain and disconnected. It stays so until one side gives up its changes with \`drbdadm connect --discard-my-data\`, and the other connects.`,
   },
   ko: {
     noQuorum: (node) => `${node} 노드가 속한 파티션에 쿼럼이 없었습니다.`,
@@ -94,6 +95,7 @@ export const symptomMessages: Catalog<Record<Symptom, (node: string, first: stri
     lockup: (node) => `${node}의 커널이 CPU 멈춤(soft lockup)을 보고했습니다.`,
     ioError: (node, device) => `${node}의 ${device} 장치에서 I/O 오류가 났습니다.`,
     interfaceDown: (node, name) => `${node}의 ${name} 인터페이스 링크가 끊겼습니다.`,
-    splitBrain: (node) => `${node}의 DRBD가 스플릿 브레인을 발견하고 연결을 끊었습니다.`,
+    splitBrain: (node) =>
+      `${node}의 DRBD가 스플릿 브레인을 발견하고 연결을 끊었습니다. 한쪽이 \`drbdadm connect --discard-my-data\`로 자기 변경을 버리고 다른 쪽도 다시 연결할 때까지 끊긴 채로 남습니다.`,
   },
 };

@@ -61,11 +61,12 @@ export interface FencingEvent extends Timed {
   /**
    * - `done`: the logs report success, or a later input shows the node cleanly down.
    * - `confirmed`: an administrator has declared the node down.
+   * - `refuted`: the same, but the node's own log goes on.
    * - `returned`: the node is a member again, and nothing shows what came between.
    * - `unconfirmed`: the files end without a result.
    * - `no-quorum`, `no-fencing`: the cluster could not even try.
    */
-  outcome: 'done' | 'confirmed' | 'failed' | 'returned' | 'unconfirmed' | 'no-quorum' | 'no-fencing';
+  outcome: 'done' | 'confirmed' | 'refuted' | 'failed' | 'returned' | 'unconfirmed' | 'no-quorum' | 'no-fencing';
   /** The DC that decided it. */
   decidedBy: string | null;
   /** For a lost node, what its own log shows: that it ran on without the others, or nothing at all. */

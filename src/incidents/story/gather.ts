@@ -8,6 +8,7 @@ import { between, byTime, NEVER } from '../evidence/source';
 import type { LogFacts } from '../logs/facts';
 import type { Secrets } from '../secrets';
 import { actionEvents } from './actions';
+import { refuteConfirmations, withoutFalseMove } from './confirmations';
 import { corosyncEvents, daemonEvents } from './corosync';
 import { type FencingEvent, isAttempted, type NodeEvent, ofKind, type StoryEvent } from './events';
 import { failureEvents, loggedConditions } from './failures';
@@ -50,6 +51,7 @@ export function gather(evidence: Evidence): Gathered {
   const actions = actionEvents(plans, runs, (run) => narrator.sightings.wasActive(run, firstStep), facts.isComplete);
   const failures = failureEvents(runs, secrets);
   const fencing = fencingEvents({ ...evidence, failures, membershipAt: (step) => narrator.memberships.get(step) });
+  refuteConfirmations(fencing, facts);
   const membership = loggedMembership(facts, fencing, evidence.tokenMs);
   const logged = [...membership.events, ...loggedChanges(facts, secrets), ...loggedAttributes(facts, secrets)].sort(
     byTime,
@@ -64,7 +66,7 @@ export function gather(evidence: Evidence): Gathered {
     ...ofKind(joined, 'resource'),
     ...loggedConditions(facts, ofKind(joined, 'resource')),
     ...fencing,
-    ...actions,
+    ...actions.map((action) => withoutFalseMove(action, fencing)),
   ].filter(
     (event) =>
       !followsFencing(event, fencing) &&

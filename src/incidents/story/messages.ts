@@ -75,6 +75,7 @@ const en = {
   fenceInferred:
     'That is inferred from a later input, which shows it cleanly down; an administrator may have confirmed it instead.',
   fenceConfirmed: (time: string) => `An administrator confirmed at ${time} that it was down.`,
+  fenceRefuted: 'It was not: its own log goes on without a restart.',
   rejoined: (time: string) => `It had rejoined at ${time}, but that does not cancel a pending fencing.`,
   ownLog: {
     'cut-off': 'Its own log shows that it was still running, cut off from the others.',
@@ -245,6 +246,7 @@ const ko: typeof en = {
   fenceInferred:
     '이후 입력에서 노드가 정상적으로 꺼진 상태여서 그렇게 추정합니다. 관리자가 직접 확인했을 수도 있습니다.',
   fenceConfirmed: (time) => `${time}에 관리자가 노드가 꺼졌다고 확인했습니다.`,
+  fenceRefuted: '그러나 이 노드의 로그는 재시작 없이 이어지므로, 실제로는 꺼지지 않았습니다.',
   rejoined: (time) => `그 노드는 ${time}에 다시 합류했지만, 대기 중인 펜싱은 합류해도 취소되지 않습니다.`,
   ownLog: {
     'cut-off': '그 노드의 로그를 보면 다른 노드와 단절된 채 계속 실행 중이었습니다.',

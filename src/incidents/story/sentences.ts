@@ -100,6 +100,7 @@ function fencingText(event: FencingEvent, language: Language, zone: number): str
   if (error !== null && !(isTold && outcome === 'done'))
     sentences.push((outcome === 'done' && by ? t.fenceRetried : t.fenceFailed)(failedAttempts, isTold ? '' : error));
   if (outcome === 'confirmed') sentences.push(t.fenceConfirmed(time));
+  else if (outcome === 'refuted') sentences.push(t.fenceConfirmed(time), t.fenceRefuted);
   else if (outcome === 'unconfirmed' && devices.some(({ hasSucceeded }) => hasSucceeded))
     sentences.push(t.noFinalResult);
   else if (outcome !== 'done' && outcome !== 'failed')

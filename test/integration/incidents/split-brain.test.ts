@@ -127,6 +127,39 @@ test.each([
   expect(await summaryOf(lost, tookOver)).not.toContain('split brain');
 });
 
+const confirmed = apart(
+  'b',
+  'a',
+  [],
+  [
+    "110 pacemaker-fenced Operation 'off' targeting a by a human for stonith_admin.7@b: OK (complete)",
+    '110 pacemaker-schedulerd Actions: Move web ( a -> b )',
+    ran(112, 'start', 'b'),
+    idle(200),
+  ],
+);
+const decided = (time: number) =>
+  `${time} pacemaker-schedulerd Calculated transition 4, saving inputs in /var/lib/pacemaker/pengine/pe-input-4.bz2`;
+
+test('a node that was declared down, and whose log goes on, has kept its resources', async () => {
+  const summary = await summaryOf(apart('a', 'b', [ran(1, 'start', 'a')], [decided(150), idle(160)]), confirmed);
+
+  expect(summary).toContain('It was not: its own log goes on');
+  expect(summary).toContain('This was a split brain: it ran on both nodes for at least 47 s.');
+  expect(summary).toContain('Switch a node off before');
+  expect(summary).not.toMatch(/web was down|moved from|Check stonith-enabled/);
+});
+
+test.each([
+  ['ends', []],
+  ['goes on with a boot', ['140 kernel Linux version 5.14.0', decided(150), idle(160)]],
+])('a node that was declared down is believed to be if its log %s', async (_, later) => {
+  const summary = await summaryOf(apart('a', 'b', [ran(1, 'start', 'a')], later), confirmed);
+
+  expect(summary).toContain('An administrator confirmed');
+  expect(summary).not.toMatch(/It was not|split brain/);
+});
+
 test('a clone may start on both sides, but not be promoted on both', async () => {
   const onA = apart('a', 'b', [ran(1, 'start', 'a', 'db'), ran(2, 'promote', 'a', 'db')], [idle(160)]);
   const started = [planned(101, 'Start db:1'), ran(102, 'start', 'b', 'db')];
