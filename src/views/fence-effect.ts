@@ -48,7 +48,7 @@ export function victimOf({ hit, target }: Fencing, device: Device | null): strin
 }
 
 /** Whether a fencing was reported to have switched its target off, although that kept running. */
-export function hasMissed({ history }: World, fencing: Fencing, device: Device | null): boolean {
+export function hasMissed({ history, machines }: World, fencing: Fencing, device: Device | null): boolean {
   const { request, target, end } = fencing;
   if (!end?.facts.ok || FABRIC_AGENTS.test(device?.agent ?? '')) return false;
   // The device might have been a fabric device.
@@ -59,5 +59,11 @@ export function hasMissed({ history }: World, fencing: Fencing, device: Device |
     (entry) =>
       entry.machine === target && (isDown(entry) ? entry.id < end.id : entry.kind === upAgain && entry.id < request.id),
   );
-  return !last || !isDown(last);
+  if (last) return !isDown(last);
+
+  // It may have been down since before the history begins, as a rehearsal's lost node is.
+  const next = history.find(
+    (entry) => entry.machine === target && entry.id > request.id && (isDown(entry) || entry.kind === 'power.on'),
+  );
+  return next ? isDown(next) : entryOf(machines, target)?.power === 'running';
 }

@@ -14,6 +14,7 @@ import { applyPatch } from '../../../../src/pacemaker/cib/patch';
 import { parseWorld } from '../../../../src/simulation/saved-world';
 import { Simulation } from '../../../../src/simulation/simulation';
 import { validateWorld } from '../../../../src/simulation/validation/validate-world';
+import { fencesOf } from '../../../../src/views/fence-view';
 import type { World } from '../../../../src/world/world';
 import { formatXml } from '../../../../src/xml/format';
 import { parseXml } from '../../../../src/xml/parse';
@@ -272,6 +273,19 @@ test('a host map that is mixed up in the rehearsal fences the wrong machine', as
   power('db-b', 'off');
   await wait(20);
   expect(since('power.off').map(({ machine }) => machine)).toEqual(['db-b', 'db-a']);
+});
+
+test('a node that was lost before the CIB was saved is fenced, and not said to have kept running', async () => {
+  const lost = CIB.replace(
+    `uname="${B}" in_ccm="true" crmd="online" join="member"`,
+    `uname="${B}" in_ccm="false" crmd="offline" join="down"`,
+  );
+  const { runtime, wait } = operate(await copyOf(lost, CONF));
+  await wait(60);
+
+  expect(runtime.world.machines['db-b']?.power).toBe('off');
+  expect(fencesOf(runtime.world)['db-b']).toMatchObject({ state: 'done' });
+  expect(fencesOf(runtime.world)['db-b']).not.toHaveProperty('hasMissed');
 });
 
 test('a quorum device keeps its vote, and a node that was shut down can be started', async () => {
