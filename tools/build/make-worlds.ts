@@ -61,18 +61,24 @@ const folder = new WorldFolder([
   await startWorld('after-practice-trio', 1),
 ]);
 
-/** Each is made from the one before it, as `after` would. Whoever begins with the first needn't download the others. */
-async function checkpointFiles(id: string): Promise<Made['files']> {
+/** The starts of some of a course's parts. Each is made from the one before it, as `after` would. */
+async function partStarts(id: string, from: number, to?: number): Promise<[string, World][]> {
   const course = labCatalogue('labs');
   const worlds: [string, World][] = [];
-  for (const part of course.parts.filter(({ of }) => of === id))
+  for (const part of course.parts.filter(({ of }) => of === id).slice(from, to))
     worlds.push([part.id, await (await course.load(part.id)).start(1)]);
+  return worlds;
+}
 
-  const [[first, start], ...later] = worlds as [[string, World], ...[string, World][]];
-  return {
-    [`lab/${first}`]: JSON.stringify(folder.fold(start)),
-    [`steps/${id}`]: packCheckpoints(JSON.stringify(folder.fold(Object.fromEntries(later)))).toString('base64'),
-  };
+/** Whoever begins with the first part needn't download the others, or wait until they are made. */
+async function firstFile(id: string): Promise<Made['files']> {
+  const starts = await partStarts(id, 0, 1);
+  return Object.fromEntries(starts.map(([part, start]) => [`lab/${part}`, JSON.stringify(folder.fold(start))]));
+}
+
+async function checkpointFiles(id: string): Promise<Made['files']> {
+  const later = Object.fromEntries(await partStarts(id, 1));
+  return { [`steps/${id}`]: packCheckpoints(JSON.stringify(folder.fold(later))).toString('base64') };
 }
 
 // Booting five machines and running a lab's before.sh would take a slow browser several seconds.
@@ -80,6 +86,7 @@ async function make(job: Job): Promise<Made> {
   if (job === 'common') return { files: { common: JSON.stringify(folder.common) } };
   if (job === 'figure/home') return { files: { [job]: JSON.stringify(await recordHomeExperiment()) } };
 
+  if (job.startsWith('first/')) return { files: await firstFile(job.slice('first/'.length)) };
   if (job.startsWith('steps/')) return { files: await checkpointFiles(job.slice('steps/'.length)) };
 
   const lab = labs.find(({ id }) => job === `lab/${id}`);

@@ -10,8 +10,8 @@ import { cards, steppedLabs, worldNameOf } from './labs.ts';
 const SHOP_WORLDS = ['after-shop-unfenced', 'after-shop'];
 
 /**
- * What the builder is asked for at once: `common`, a named world, the recording `figure/home`, the checkpoints `steps/ID`, or `lab/ID` for all of a
- * lab's files, which are `lab/ID` and `preview/ID`. Any other job makes one file of its own name.
+ * What the builder is asked for at once: `common`, a named world, the recording `figure/home`, a course's start `first/ID`, its checkpoints `steps/ID`, or
+ * `lab/ID` for all of a lab's files, which are `lab/ID` and `preview/ID`. Any other job makes one file of its own name.
  */
 export type Job = string;
 
@@ -25,11 +25,11 @@ export function essentialFiles(): Map<string, Job> {
 /** The same for the site, which also has the labs' previews and every cluster that a link opens. */
 export function siteWorldFiles(): Map<string, Job> {
   const previews = cards('labs').map(({ id }) => [`preview/${id}`, `lab/${id}`] as const);
-  const checkpoints = steppedLabs('labs').flatMap((lab) =>
-    [`steps/${lab.id}`, `lab/${partsOf(lab)[0]?.id}`].map((name) => [name, `steps/${lab.id}`] as const),
-  );
-  const others = linkedWorlds();
-  return new Map([...essentialFiles(), ...previews, ...checkpoints, ...others.map((name) => [name, name] as const)]);
+  const courses = steppedLabs('labs');
+  const starts = courses.map((lab) => [`lab/${partsOf(lab)[0]?.id}`, `first/${lab.id}`] as const);
+  // Checkpoints take longest, and a job that has begun lets no other go first.
+  const others = [...linkedWorlds(), ...courses.map(({ id }) => `steps/${id}`)];
+  return new Map([...essentialFiles(), ...starts, ...previews, ...others.map((name) => [name, name] as const)]);
 }
 
 const folder = (name: string) => join(ROOT, 'content/course', name);

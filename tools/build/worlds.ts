@@ -44,9 +44,9 @@ export function startWorlds({ inline = false } = {}): Plugin {
 
 const dataUrl = (json: string) => `data:application/json;base64,${Buffer.from(json).toString('base64')}`;
 
-/** Set by `npm start`, whose server makes the worlds that the home page and the first lab don't need. */
+/** Set by `npm start`, whose server makes the worlds that the home page, the first lab and the course's first step don't need. */
 const isDeferring = Boolean(process.env.QUORATE_DEFER_WORLDS);
-const FIRST_JOBS = ['common', 'bare', 'ready', 'lab/first-cluster', 'figure/home'];
+const FIRST_JOBS = ['common', 'bare', 'ready', 'lab/first-cluster', 'first/whole-course', 'figure/home'];
 
 export const isDeferred = (job: Job): boolean => isDeferring && !FIRST_JOBS.includes(job) && !isMade(job);
 
@@ -93,11 +93,13 @@ export function completeSite(folder: string): (url: string) => Promise<void> | u
     });
     pending.set(basename(path), { job, written });
   }
-  if (pending.size > 0)
+  if (pending.size > 0) {
+    console.error('The other start worlds take some minutes to make. Until then, a lab may wait for its own.');
     Promise.all([...pending.values()].map(({ written }) => written)).then(
       () => console.error('All start worlds are made.'),
       (error: Error) => console.error(error.message),
     );
+  }
 
   return (url) => {
     const { job, written } = pending.get(basename(url)) ?? {};
