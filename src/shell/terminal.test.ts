@@ -69,6 +69,17 @@ describe('a terminal session', () => {
     expect(terminal.session.state).toBe('prompt');
   });
 
+  it('keeps the host name that the shell began with in its prompt', async () => {
+    const terminal = await ready();
+    await terminal.type("PS1='\\h# '\r");
+    terminal.runtime.transact(({ machines }) => {
+      Object.assign(machines.node1 ?? {}, { hostname: 'oak' });
+    });
+
+    expect(terminal.runtime.world.machines.node1?.hostname).toBe('oak');
+    expect(await terminal.type('\r')).toBe('\r\nnode1# ');
+  });
+
   it('ends the foreground job with ^C and keeps the shell', async () => {
     const terminal = await ready();
     await terminal.type('sleep 100\r');

@@ -12,9 +12,9 @@ export function decodePrompt(shell: Shell, text: string): string {
       case 'u':
         return shell.process.credentials.user;
       case 'h':
-        return shell.process.machine.hostname.split('.')[0] ?? '';
+        return shell.hostname.split('.')[0] ?? '';
       case 'H':
-        return shell.process.machine.hostname;
+        return shell.hostname;
       case 'w':
         return directory;
       case 'W':

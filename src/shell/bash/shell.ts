@@ -96,6 +96,8 @@ export class Shell {
   positional: string[] = [];
   /** `$0`. */
   name = 'bash';
+  /** Bash reads it once, so a prompt keeps the old name until the next shell. */
+  hostname: string;
   /** Option letters of the command line that `$-` shows: `c`, `s`, `i`. */
   startLetters = '';
   status = 0;
@@ -155,6 +157,7 @@ export class Shell {
   constructor(process: BoundProcess, interpreter: Interpreter) {
     this.process = process;
     this.interpreter = interpreter;
+    this.hostname = process.machine.hostname;
     this.secondsBase = process.world.now;
     this.shellPid = process.pid;
   }
@@ -173,6 +176,7 @@ export class Shell {
     copy.shopts = new Set(this.shopts);
     copy.positional = [...this.positional];
     copy.name = this.name;
+    copy.hostname = this.hostname;
     copy.terse = this.terse;
     copy.startLetters = this.startLetters;
     copy.status = this.status;
