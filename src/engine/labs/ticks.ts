@@ -52,6 +52,16 @@ function awaitingEvent({ goals }: LabDisplay, verdicts: readonly Verdict[]): str
     : goals.slice(event + 1).flatMap(({ id, latched, question }) => (latched || question ? [] : id));
 }
 
+/** Slides end by removing what they have shown, so their last goals hold before anything is done. */
+function awaitingDemonstration(lab: LabPort, world: World, verdicts: readonly Verdict[]): string[] {
+  const { goals = [], part } = lab.variantFor?.(world) ?? {};
+  const isMet = (id: string) => verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
+  const first = goals.findIndex(({ latched }) => latched);
+  if (part?.kind !== 'slides' || first < 0 || goals.some(({ id, latched }) => latched && isMet(id))) return [];
+
+  return goals.slice(first).flatMap(({ id, guard }) => (isMet(id) && !guard ? id : []));
+}
+
 /**
  * What the page shows of the goals, as opposed to how they are graded. A goal that was met keeps its tick until a command is
  * proved to have undone it: left alone, the machines would meet the goal before that command, and not after it.
@@ -116,7 +126,8 @@ export class Ticks {
     const isChecking = (id: string) => verdicts.some((each) => each.goal === id && each.isChecking);
     const known = isUnchanged ? this.#earlyAtStart : this.#early;
     const stillEarly = known.filter((goal) => early.includes(goal) || isChecking(goal));
-    this.#early = [...new Set([...stillEarly, ...early.filter((goal) => awaiting.includes(goal))])];
+    const unshown = awaitingDemonstration(this.#lab, world, verdicts);
+    this.#early = [...new Set([...stillEarly, ...early.filter((goal) => awaiting.includes(goal)), ...unshown])];
 
     const last = this.#changes.at(-1);
     for (const [at, { goal, verdict }] of verdicts.entries()) {
@@ -152,7 +163,8 @@ export class Ticks {
     if (this.#changes.some(({ after }) => leadsTo(after, step.world))) return;
 
     const verdicts = await this.#lab.grade(step.world, this.#pause);
-    const unearned = [...this.#early, ...awaitingEvent(this.#displayOf(step.world), verdicts)];
+    const awaiting = awaitingEvent(this.#displayOf(step.world), verdicts);
+    const unearned = [...this.#early, ...awaiting, ...awaitingDemonstration(this.#lab, step.world, verdicts)];
     for (const { goal, verdict } of verdicts)
       if (verdict === 'met' && !this.#earned.has(goal) && !unearned.includes(goal))
         this.#earned.set(goal, { world: step.world, cleared: new WeakSet() });

@@ -9,8 +9,8 @@ import { simulations } from '../../../src/engine/simulations';
 import { Workspace } from '../engine/workspace';
 import { dayCatalogue } from './day';
 
-export async function open(store?: WorldStore): Promise<Workspace> {
-  const course = dayCatalogue();
+export async function open(store?: WorldStore, changed?: Readonly<Record<string, string>>): Promise<Workspace> {
+  const course = dayCatalogue(changed);
   const parts = course.parts.map((part) => ({ id: part.id, title: part.title, world: '', prepared: true, part }));
   const page = await Workspace.open(
     'bare',
