@@ -33,7 +33,7 @@ test('a student catches up, passes an exercise, and goes on with the same machin
     await run('host', 'touch mine');
 
     await chooseStep(/Access control lists/);
-    await expect(dialog).toContainText('“My machines before catching up at ‘Access control lists’”');
+    await expect(dialog).toContainText('“My machines before catching up: Access control lists”');
     expect(await accessibilityProblems(page)).toEqual([]);
     await dialog.getByRole('button', { name: 'Catch up' }).click();
     await expect(title('Access control lists')).toBeVisible(SLOW);
@@ -76,7 +76,7 @@ test('a student catches up, passes an exercise, and goes on with the same machin
 
   await test.step('an earlier step says so, and asks before it replaces later work', async () => {
     await chooseStep(/Access control lists/);
-    await expect(column.root).toContainText('as you left them', SLOW);
+    await expect(column.root).toContainText('You began another part later', SLOW);
     await column.showText();
     await column.button(/^Next step$/).click();
     await dialog.getByRole('button', { name: 'Open it as I left it' }).click();
@@ -99,6 +99,6 @@ test('a student catches up, passes an exercise, and goes on with the same machin
     await expect(page.locator('a[href^="#lab=whole-course"]')).toHaveCount(1);
 
     await page.goto('./#sandbox');
-    await expect(page.getByRole('main')).toContainText('My machines before catching up at ‘Access control lists’');
+    await expect(page.getByRole('main')).toContainText('My machines before catching up: Access control lists');
   });
 });

@@ -1,5 +1,6 @@
 import type { Part } from '../../../lab/steps/outline';
 import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
 import { askToGoOn } from './actions';
 import { steppedMessages } from './messages';
 import { Refusal } from './Refusal';
@@ -15,7 +16,13 @@ export default function PartLinks({ part }: { part: Part }) {
   const next = useParts(part)[part.position + 1];
   const isPassed = useIsPassedPart();
   const isRefused = useRefusal(({ refusal }) => refusal !== undefined);
+  const lacksMachines = useSession(({ view }) =>
+    view.lab?.machines.some((name) => !Object.hasOwn(view.machines, name)),
+  );
   if (isRefused) return <Refusal />;
+
+  // Later steps would have nothing to type on.
+  const skipTo = (to: Part) => (lacksMachines ? ask({ kind: 'catchUp', to }) : void askToGoOn(to));
 
   return (
     <div className={styles.links}>
@@ -30,7 +37,7 @@ export default function PartLinks({ part }: { part: Part }) {
           type="button"
           className="quiet-button"
           aria-label={isPassed ? undefined : t.skipExercise}
-          onClick={() => void askToGoOn(next)}
+          onClick={() => skipTo(next)}
         >
           {isPassed ? t.goOnShort : t.skip}
         </button>

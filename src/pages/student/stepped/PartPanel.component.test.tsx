@@ -1,16 +1,19 @@
 import { parts } from 'virtual:labs';
 import { act, render, renderHook, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { readSyllabus } from '../../../course/syllabus/read';
 import type { Marks } from '../../../engine/persistence/marks';
 import { partNamed } from '../../../engine/steps/whereabouts';
 import { EMPTY_VIEW, type LabView, type PublicView } from '../../../engine/view';
 import { asTranslated } from '../../../text/translated';
 import type { HistoryEntry } from '../../../world/history';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { keepStrayKeys, takeKeptKeys } from '../../shared/terminals/kept-keys';
 import { useProgress } from '../course/progress';
+import { useSyllabus } from '../syllabus/state';
 import GoOnButton from './GoOnButton';
 import PartLinks from './PartLinks';
 import PartPanel from './PartPanel';
@@ -122,6 +125,39 @@ test('the first step names its edition, and it and the title lead to the other',
   expect(requests().filter((request) => request === 'lab.open')).toHaveLength(2);
 });
 
+function assign(lab: string): void {
+  const files = { 'course.yaml': `title: Week\ndays: [{activities: [{lab: ${lab}}]}]` };
+  useSyllabus.setState({ syllabus: readSyllabus(files, ASSIGNABLE_LABS) });
+  onTestFinished(() => useSyllabus.setState({ syllabus: null }));
+}
+
+test('an assigned edition offers no switch at its first step', () => {
+  assign('whole-course');
+  show('whole-course--machines', {});
+
+  expect(screen.getByText(/For the slides’ first edition/)).toBeVisible();
+  expect(screen.queryByRole('button', { name: /Switch to/ })).toBeNull();
+});
+
+test('every part of the other edition says that it counts for nothing, and leads back', async () => {
+  assign('whole-course-2025');
+  show(EXERCISE, {});
+
+  expect(screen.getByText(/doesn’t count for it/)).toBeVisible();
+  await press('Switch to the 2025 edition');
+  expect(ask).toHaveBeenLastCalledWith('lab.open', expect.objectContaining({ lab: 'whole-course-2025' }));
+});
+
+test('skipping the exercise that builds the machines offers the checkpoint', async () => {
+  const id = 'whole-course--machines';
+  const lab: LabView = { id, machines: ['node1'], goals: [], verdicts: [], hints: [], exam: null };
+  show(id, {}, { lab });
+  await press('Skip this exercise');
+
+  expect(await screen.findByRole('dialog')).toHaveTextContent('Catch up at “The first cluster” (slides)?');
+  expect(requests()).not.toContain('step.goOn');
+});
+
 test('a running program is named before going on ends it', async () => {
   answers.set('step.running', [{ kind: 'job', machine: 'node2', command: 'vi notes' }]);
   show(SLIDES, { [SLIDES]: begun(1) });
@@ -135,7 +171,7 @@ test('a running program is named before going on ends it', async () => {
 
 test('an earlier part says so, and asks before it replaces later work', async () => {
   show(SLIDES, { [SLIDES]: begun(1), [EXERCISE]: begun(2) });
-  expect(screen.getByRole('status')).toHaveTextContent('as you left them');
+  expect(screen.getByRole('status')).toHaveTextContent('You began another part later');
 
   await press('Begin the exercise');
   await press('Open it as I left it');
@@ -144,7 +180,7 @@ test('an earlier part says so, and asks before it replaces later work', async ()
 
 test('the list tells how steps were passed, and a later one is opened only by catching up', async () => {
   const marks = { [EXERCISE]: begun(2), 'whole-course--cluster': begun(1, true), acl: begun(0, true) };
-  const taken = asTranslated('My machines before catching up at ‘Access control lists’');
+  const taken = asTranslated('My machines before catching up: Access control lists');
   show(EXERCISE, marks, { hasWork: true, clusters: [{ id: 'cluster:1', name: taken }] });
   await press(/^Steps of the course/);
 
@@ -154,7 +190,7 @@ test('the list tells how steps were passed, and a later one is opened only by ca
 
   await userEvent.click(later);
   expect(screen.getByRole('dialog')).toHaveTextContent(
-    /earn nothing.*“My machines before catching up at ‘Access control lists’ \(2\)”/,
+    /earn nothing.*“My machines before catching up: Access control lists \(2\)”/,
   );
   expect(requests()).toEqual([]);
 
