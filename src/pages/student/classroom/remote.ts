@@ -7,6 +7,7 @@ import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { terminalOf } from '../../shared/terminals/pool';
+import { placeIn } from '../lab/steps/place';
 import { goToStep, useFollowing } from './following';
 import { usePresentedStep } from './presenting';
 
@@ -56,7 +57,13 @@ export function useRemote() {
     if (!lab) return setCommands([]);
     engine()
       .ask('lab.text', { language: useSettings.getState().language })
-      .then((text) => setCommands(commandsIn(text)), showError);
+      .then((text) => {
+        const all = commandsIn(text);
+        // A reload keeps the text's open step, and the earlier commands have run.
+        const open = placeIn(lab).position?.open ?? -1;
+        setCommands(all);
+        setPlace({ at: all.filter(({ step }) => step < open).length, typed: false });
+      }, showError);
   }, [lab]);
 
   useTypedCommand(typed ? command?.machine : undefined, (isOver) =>
