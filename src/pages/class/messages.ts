@@ -23,7 +23,7 @@ const en = {
   pasted: 'pasted',
   limit: 'Time limit per replay',
   empty:
-    'Choose the lab, then drop the students’ files, a folder or a zip here. Each result is replayed and graded on this computer. Nothing is uploaded.',
+    'Choose the lab, then drop the students’ files, a folder or a zip here. Each result is replayed and graded on this computer. Only your own class server, if you have one, gets a copy.',
   needsLab: (count: number) => `Results waiting: ${count}. Choose the lab to grade them against.`,
   checking: 'Graded so far',
   stop: 'Stop',
@@ -121,7 +121,7 @@ const ko: typeof en = {
   pasted: '붙여 넣음',
   limit: '재실행 제한 시간',
   empty:
-    '실습을 고른 뒤 학생들의 파일이나 폴더, zip을 여기에 놓으십시오. 이 컴퓨터에서 하나씩 재실행하여 채점하며, 외부로 전송하는 데이터는 없습니다.',
+    '실습을 고른 뒤 학생들의 파일이나 폴더, zip을 여기에 놓으십시오. 이 컴퓨터에서 하나씩 재실행하여 채점합니다. 수업 서버를 쓰는 경우에만 그 서버에 사본이 저장됩니다.',
   needsLab: (count) => `결과 ${count}개가 대기 중입니다. 채점할 실습을 고르십시오.`,
   checking: '채점한 결과',
   stop: '중지',
