@@ -65,6 +65,8 @@ goals:
         otherwise: {ko: 세 노드가 모두 켜져 있습니다. 가상 IP를 가진 노드의 전원만 끊으십시오., en: All three nodes are on. Cut only the power of the node that has the virtual IP.}
       - holds: size(['node1', 'node2', 'node3'].filter(n, machines[n].running)) == 2
         otherwise: {ko: 세 노드 중 두 대는 켜져 있어야 쿼럼이 유지됩니다., en: Two of the three nodes must stay up to keep quorum.}
+      - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && machines[n].cluster.quorate)"
+        otherwise: {ko: 켜져 있는 두 노드에 쿼럼이 없습니다. 두 노드 모두에서 클러스터가 시작되었는지 pcs status로 확인하십시오., en: The two nodes that are on have no quorum. Check with pcs status that the cluster is started on both.}
       # The survivors' CIB keeps the history of a lost node until it returns, so it tells what that node was running.
       - holds: >-
           ['node1', 'node2', 'node3'].exists(lost, !machines[lost].running && ['node1', 'node2', 'node3'].exists(n, machines[n].cluster.quorate

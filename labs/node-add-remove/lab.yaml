@@ -17,8 +17,8 @@ tolerated: [no-fence-device, not-fenceable, fencing-disabled]
 goals:
   - id: node4-ready
     text:
-      ko: node4에 internal 주소와 호스트 이름이 설정되어 있고, pcsd가 실행 중입니다.
-      en: node4 has its internal address and host name, and pcsd is running there.
+      ko: node4에 internal 주소와 호스트 이름이 설정되어 있고, 방화벽이 열려 있으며, pcsd가 실행 중입니다.
+      en: node4 has its internal address and host name, its firewall is open, and pcsd is running there.
     checks:
       - holds: "'192.168.90.140/24' in machines.node4.cidrs.eth1"
         otherwise: {ko: node4의 eth1에 192.168.90.140/24 주소가 없습니다., en: eth1 of node4 does not have the address 192.168.90.140/24.}

@@ -45,20 +45,22 @@ steps:
                 en: After a rollback, a node has pcs, lacks eth1 or has another root password. Put the machine right, and take its snapshot again.
       hints:
         - goal: disks
+          each: *nodes
+          when: >-
+            '$node' in machines && file('host', '/etc/libvirt/qemu/$node.xml').contains("dev='vda'")
+            && ('$node' != 'node4' || machines.node4.diskGib >= 30)
+          nudge: {ko: virsh domblklist $node 출력을 확인합니다., en: Check virsh domblklist $node.}
+          diagnosis:
+            ko: virtio 버스의 디스크는 vda가 됩니다. 정의만 삭제하고 같은 이미지를 bus=scsi로 다시 가져옵니다.
+            en: A disk on the virtio bus is vda. Remove only the definition, then import the same image with bus=scsi.
+          command: {machine: host, type: virsh destroy $node; virsh undefine $node --snapshots-metadata}
+        - goal: disks
           when: "'node4' in machines && machines.node4.running && machines.node4.diskGib < 30"
           nudge: {ko: node4에서 lsblk를 확인합니다., en: Check lsblk on node4.}
           diagnosis:
             ko: 디스크의 크기는 이미지를 만들 때 정합니다. node4를 삭제하고 더 큰 이미지로 다시 만듭니다.
             en: The size is set when the image is built. Remove node4, then create it from a larger image.
           command: {machine: host, type: virsh destroy node4; virsh undefine node4 --snapshots-metadata --remove-all-storage}
-        - goal: disks
-          each: *nodes
-          when: "'$node' in machines && file('host', '/etc/libvirt/qemu/$node.xml').contains(\"dev='vda'\")"
-          nudge: {ko: virsh domblklist $node 출력을 확인합니다., en: Check virsh domblklist $node.}
-          diagnosis:
-            ko: virtio 버스의 디스크는 vda가 됩니다. 정의만 삭제하고 같은 이미지를 bus=scsi로 다시 가져옵니다.
-            en: A disk on the virtio bus is vda. Remove only the definition, then import the same image with bus=scsi.
-          command: {machine: host, type: virsh destroy $node; virsh undefine $node --snapshots-metadata}
         - goal: snapshots
           when: "['node1', 'node2', 'node3', 'node4'].all(n, n in machines && machines[n].running)"
           nudge: {ko: 노드마다 virsh snapshot-list를 확인합니다., en: Check virsh snapshot-list for each node.}
