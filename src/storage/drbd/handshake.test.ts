@@ -46,6 +46,13 @@ function expectHandshake(one: Replica, other: Replica, expected: string): void {
   expect(outcomes).toEqual([expected, expected]);
 }
 
+/** What a handshake adds to the log, without the names of the devices. */
+function loggedBy(one: Replica, other: Replica): string[] {
+  const { length } = host.machine.log;
+  negotiate(sideOf(one), sideOf(other));
+  return host.machine.log.slice(length).map(({ message }) => message.replace(/^.*?: /, ''));
+}
+
 const PRIMARY = { role: 'Primary' } as const;
 const BLANK = { current: JUST_CREATED, state: 'Inconsistent' } as const;
 const DUAL = { ...PRIMARY, options: { 'allow-two-primaries': 'yes' } };
@@ -109,4 +116,32 @@ test.each<[string, string, Replica, Replica, string]>([
 ])('a split brain with %s and %s, between %j and %j', (noPrimary, onePrimary, a, b, expected) => {
   const options = { 'after-sb-0pri': noPrimary, 'after-sb-1pri': onePrimary };
   expectHandshake({ ...OLDER, options, ...a }, { ...YOUNGER, options, ...b }, expected);
+});
+
+test('each side logs its own changed blocks, and then those of its peer', () => {
+  const lines = loggedBy(OLDER, { outOfSync: 8 }).map((line) => line.replace(/ \S+ bits/, ' bits'));
+
+  expect(lines).toEqual([
+    ...['drbd_sync_handshake:', 'self bits:100', 'peer bits:2'],
+    ...['drbd_sync_handshake:', 'self bits:2', 'peer bits:100'],
+  ]);
+});
+
+const LEAST = { options: { 'after-sb-0pri': 'discard-least-changes', 'after-sb-1pri': 'consensus' } };
+
+test.each<[Replica, Replica, string[]]>([
+  [{}, {}, []],
+  [{ discardsData: true }, {}, ['manually solved. Sync from peer node', 'manually solved. Sync from this node']],
+  [
+    { ...LEAST, ...PRIMARY },
+    LEAST,
+    ['this', 'peer'].map((source) => `1 primaries, automatically solved. Sync from ${source} node`),
+  ],
+])('a split brain between %j and %j is logged as %j', (a, b, told) => {
+  const lines = loggedBy({ ...OLDER, ...a }, { ...YOUNGER, ...b });
+
+  expect(lines.filter((line) => line.endsWith('drbdadm initial-split-brain'))).toHaveLength(2);
+  expect(lines.filter((line) => line.startsWith('Split-Brain'))).toEqual(
+    told.map((end) => `Split-Brain detected, ${end}`),
+  );
 });

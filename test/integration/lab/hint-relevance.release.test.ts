@@ -15,6 +15,6 @@ test('the firewall is blamed for a missing session only if it blocks the login n
     (await adviceFor(lab, await played(loggedOut, ...lines), 'disks'))?.command?.text;
 
   expect(await commandAfter()).toContain('--login');
-  expect(await commandAfter('node1# sed -i s/node1/nod1/ /etc/iscsi/initiatorname.iscsi')).toContain('acls create');
+  expect(await commandAfter('node1# sed -i s/node1/nod1/ /etc/iscsi/initiatorname.iscsi')).toContain('node1.init >');
   expect(await commandAfter('node4# firewall-cmd --reload')).toContain('firewall-cmd');
 });
