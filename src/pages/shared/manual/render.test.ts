@@ -24,7 +24,7 @@ test('the site has exactly the pictures that the included pages show', () => {
 
 test('a page without a translation is shown in English', () => {
   expect(inLanguage(tutorialFor('students'), 'ko')).toBe('docs/students/tutorial.ko.md');
-  expect(inLanguage(FIRST_PAGE, 'ko')).toBe(FIRST_PAGE);
+  expect(inLanguage('docs/instructors/lms.md', 'ko')).toBe('docs/instructors/lms.md');
 });
 
 test('the pages that links open in the reader’s language are translated', () => {
