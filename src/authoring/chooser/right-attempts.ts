@@ -4,7 +4,6 @@ import { LabError, type Problem } from '../../lab/format/problem';
 import { expandRanges } from '../../simulation/scripts/script';
 import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { valuesIn } from '../lab-yaml';
 import { type Attempt, attemptOf, someOf } from './attempt';
 import type { Candidate } from './sift';
 
@@ -35,7 +34,7 @@ export class RightAttempts {
   static async of(files: LabFiles, start: World): Promise<RightAttempts> {
     const own = Object.fromEntries(Object.entries(files).filter(([path]) => path.startsWith('right/')));
     const problems: Problem[] = [];
-    const { rightAttempts } = scriptsOf(own, valuesIn(files['lab.yaml']), problems);
+    const { rightAttempts } = scriptsOf(own, new Map(), problems);
     if (problems.length > 0) throw new LabError(problems);
 
     const machines = new Set(Object.keys(start.machines));

@@ -59,13 +59,11 @@ test.each([
   expect(steps).toContainEqual(expect.objectContaining({ command: EDITOR, opensEditor: false }));
 });
 
-test('a second block for another file is no rival of the first', async () => {
-  const { steps } = await read(`${block(EDITOR)}Write:${block(SETTING)}Then create /etc/b.conf:${block('size = 2')}`);
-
-  expect(steps.flatMap(({ file }) => file ?? [])).toMatchObject([
-    { path: '/etc/a.conf', lines: [SETTING] },
-    { path: '/etc/b.conf', lines: ['size = 2'] },
-  ]);
+test.each([
+  [`Create /etc/b.conf:${block('size = 2')}At the next start you see:${block('size is 2')}`, 'size = 2'],
+  [`${block(EDITOR)}Find:${block('Require local')}In /etc/a.conf, change it to:${block('Allow all')}`, 'Allow all'],
+])('%j writes only %j', async (text, line) => {
+  expect((await read(text)).steps.flatMap(({ file }) => file?.lines ?? [])).toEqual([line]);
 });
 
 test('a described setting that the file lacks is not written', () => {

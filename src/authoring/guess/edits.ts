@@ -1,7 +1,6 @@
 /** Finds what the reader is to write, once a command has opened an editor. */
 import type { Edit, Part } from '../build/command';
 import { type Entry, OUTPUT } from './entries';
-import { fileOf } from './file-texts';
 
 export interface ShownEdit extends Edit {
   /** The author's lines, with their ellipses and remarks. */
@@ -16,20 +15,21 @@ const NO_TEXT = /^\s*([.\s]{3,}|…|\W*(snip|생략|중략)\W*|:(wq|x)!?|\^D)\s*
 const ANNOTATIONS = /^\s*\d+:?\s+(?=[\w.-]+ ?=)|(?<=^[\s\d:]*[\w.-]+ ?= ?(?:"[^"]*"|[^\s"']+))\s+(?:#|<-|←|\/\/).*/g;
 /** "a=1 -> 2" and "a=1 -> a=2" */
 const OLD_VALUE = /^(\s*([\w.-]+) ?= ?)\S+ +(?:-+>|=+>|→) +(?:\2 ?= ?)?(?=[!-~]+\s*$)/;
-const CHANGED_TO = /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
+export const CHANGED_TO =
+  /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
 
 export const proseOf = (stretch?: Stretch): string =>
   stretch?.[0].kind === 'prose' ? stretch[0].lines.join('\n') : '';
 
-const isFileText = (stretch?: Stretch): boolean =>
+export const isFileText = (stretch?: Stretch): boolean =>
   stretch?.[0].kind === 'code' && stretch[1].length === 0 && !OUTPUT.test(stretch[0].info);
 
 const hasText = (lines: readonly string[]) => lines.some((line) => /^\s*[^\s#]/.test(line));
 
-/** The first stretch, if it is a file's text. Two blocks for one file may be the old lines and the new ones, so the author is asked. */
-export function soleBlock([first, between, next]: readonly Stretch[]): Part | undefined {
-  const hasRival =
-    (next && isFileText(next) && !fileOf(next[0], proseOf(between))) || CHANGED_TO.test(proseOf(between));
+/** Two blocks may be the old lines and the new ones. Neither is written then, and the author is asked. */
+function blockIn(following: readonly Stretch[]): Part | undefined {
+  const [first, between, next] = following.slice(isFileText(following[0]) ? 0 : 1);
+  const hasRival = isFileText(next) || CHANGED_TO.test(proseOf(between));
   return isFileText(first) && !hasRival ? first?.[0] : undefined;
 }
 
@@ -48,6 +48,6 @@ export function editOf(path: string, entry: Entry, stretches: readonly Stretch[]
   if (hasText(entry.output)) return shownEdit(path, entry.output);
 
   const following = stretches[at]?.[1].at(-1) === entry ? stretches.slice(at + 1, at + 5) : [];
-  const lines = soleBlock(following.slice(isFileText(following[0]) ? 0 : 1))?.lines ?? [];
+  const lines = blockIn(following)?.lines ?? [];
   return hasText(lines) ? shownEdit(path, lines) : undefined;
 }

@@ -16,10 +16,11 @@ test('steps follow a renamed machine', () => {
 });
 
 test.each([
-  ['guessed', checksum('web2# touch c'), undefined],
-  ['edited', checksum(''), 'web2# touch c'],
-])('after a renaming, a set-up that was %s with the checksum %s is %j', (_, sum, wanted) => {
-  const text = corrected(TEXT, { kind: 'settings', settings: { before: 'web2# touch c', guessed: { before: sum } } });
+  ['web2# touch c', 'web2# touch c', undefined],
+  ['web2# touch c', '', 'web2# touch c'],
+  ['web1# touch c', 'web1# touch c', 'web1# touch c'],
+])('once web2 is renamed, the set-up %j that was guessed as %j is %j', (before, guess, wanted) => {
+  const text = corrected(TEXT, { kind: 'settings', settings: { before, guessed: { before: checksum(guess) } } });
   const corrections = machineChanges(readExplicit(text), ['web1', 'web2'], ['web1', 'db']);
 
   expect(readExplicit(corrections.reduce(corrected, text)).settings.before).toBe(wanted);
