@@ -65,5 +65,5 @@ export function hasMissed({ history, machines }: World, fencing: Fencing, device
   const next = history.find(
     (entry) => entry.machine === target && entry.id > request.id && (isDown(entry) || entry.kind === 'power.on'),
   );
-  return next ? isDown(next) : entryOf(machines, target)?.power === 'running';
+  return next ? isDown(next) : !['off', 'crashed'].includes(entryOf(machines, target)?.power ?? 'off');
 }

@@ -59,9 +59,9 @@ export function missingFencing(splits: readonly SplitBrain[], events: readonly S
 
   const { loss, start } = last;
   const fencing = ofKind(events, 'fencing');
-  const refuted = fencing.find(
-    ({ outcome, node, doneAt }) => outcome === 'refuted' && node === loss.node && (doneAt ?? 0) >= loss.time,
-  );
+  const refuted = fencing
+    .filter(({ outcome, node }) => outcome === 'refuted' && node === loss.node)
+    .find(({ doneAt }) => doneAt !== null && doneAt >= loss.time && doneAt <= start.time);
   if (refuted) return [statement(({ t, nodes }) => t.splitBrain.refuted(nodes([loss.node])), refuted.sources)];
   if (fencing.some(({ outcome, time }) => outcome === 'done' && time > start.time)) return [];
 
