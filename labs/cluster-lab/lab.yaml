@@ -187,7 +187,7 @@ hints:
   - goal: names
     each: *nodes
     when: machines.$node.hostname != '$node.example.com'
-    nudge: {ko: $node의 프롬프트에 어떤 이름이 나옵니까?, en: Which name does the prompt of $node show?}
+    nudge: {ko: $node에서 hostname 명령은 어떤 이름을 출력합니까?, en: Which name does the command hostname print on $node?}
     diagnosis: {ko: 호스트 이름은 hostnamectl로 설정합니다., en: Set the host name with hostnamectl.}
     command: {machine: $node, type: hostnamectl set-hostname $node.example.com}
   - goal: names

@@ -126,7 +126,7 @@ hints:
         nmcli con up eth1
   - goal: node4-ready
     when: machines.node4.hostname != 'node4.example.com'
-    nudge: {ko: node4의 프롬프트에 어떤 이름이 나옵니까?, en: Which name does the prompt of node4 show?}
+    nudge: {ko: node4에서 hostname 명령은 어떤 이름을 출력합니까?, en: Which name does the command hostname print on node4?}
     diagnosis: {ko: 호스트 이름은 hostnamectl로 설정합니다., en: Set the host name with hostnamectl.}
     command: {machine: node4, type: hostnamectl set-hostname node4.example.com}
   - goal: node4-ready
