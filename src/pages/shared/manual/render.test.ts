@@ -30,7 +30,7 @@ test('a page without a translation is shown in English', () => {
 test('the pages that links open in the reader’s language are translated', () => {
   const linked = [...PAGES.keys()].filter((path) => /^docs\/students\/[^.]+\.md$/.test(path));
 
-  for (const path of [...linked, tutorialFor('instructors')]) expect(inLanguage(path, 'ko')).not.toBe(path);
+  for (const path of [...linked, FIRST_PAGE, tutorialFor('instructors')]) expect(inLanguage(path, 'ko')).not.toBe(path);
 });
 
 test('the students’ pages can follow their links to each other', () => {

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { useMessages } from '../../messages';
-import { FIRST_PAGE, manualLink } from '../../shared/manual/address';
+import { FIRST_PAGE, manualLink, translationOf } from '../../shared/manual/address';
+import { useSettings } from '../../shared/state/settings';
 import { ListIcon, PlayIcon } from '../../shared/ui/icons';
 import { enterClassroom } from '../classroom/classroom';
 import { entryMessages } from '../stepped/entry-messages';
@@ -12,6 +13,7 @@ import { instructorMessages } from './instructor-messages';
 export default function InstructorsPage() {
   const t = useMessages(instructorMessages);
   const course = useMessages(entryMessages);
+  const guide = useSettings(({ language }) => translationOf(FIRST_PAGE, language));
   useEffect(enterClassroom, []);
   // The single-file build has no other pages to link to.
   const hasOtherPages = location.protocol !== 'file:';
@@ -29,7 +31,7 @@ export default function InstructorsPage() {
       <Steps steps={course.day} />
       {hasOtherPages && (
         <p>
-          <a className="button" href={`studio.html${manualLink({ path: FIRST_PAGE })}`}>
+          <a className="button" href={`studio.html${manualLink({ path: guide })}`}>
             {course.guide}
           </a>
         </p>
