@@ -5,8 +5,10 @@ import { expectGrades, SLOW } from '../released/grading';
 const FOLDER = 'test/cases/instructors';
 const PASSED = { name: 'Student A', standing: 'passed' };
 
-test("a result that recalled a line from its author's history keeps its grade", SLOW, () =>
-  expectGrades(`${FOLDER}/recall.zip`, [{ file: `${FOLDER}/recall.result.json`, ...PASSED, points: '1 / 1' }]),
+test("a result that recalled a line from its author's history is left open with its claim", SLOW, () =>
+  expectGrades(`${FOLDER}/recall.zip`, [
+    { file: `${FOLDER}/recall.result.json`, name: 'Student A', standing: 'unverified', note: 'It claims 1 / 1.' },
+  ]),
 );
 
 test('an agent that stops every stockd keeps the grade that it earned', SLOW, () =>
