@@ -40,7 +40,7 @@ const cord = z.strictObject({
 
 /**
  * The link between two machines, or between one and all others. Replaces earlier faults of that link; `cut: false`
- * repairs it.
+ * repairs it. `cut` overrides `flap`, and both override `loss` and `delay`.
  */
 const link = z
   .strictObject({
@@ -65,10 +65,10 @@ const link = z
     ),
   );
 
-/** Cuts the machines in `island` off from the other guests. Replaces the other faults of that network. */
+/** Cuts the machines in `island` off from the other guests. Replaces the link faults and splits of that network. */
 const split = z.strictObject({ kind: z.literal('split'), network, island: z.array(machine).check(z.minLength(1)) });
 
-/** Signals the processes with a given name (`corosync`, `pacemaker-controld`), or those of a resource. */
+/** Signals the daemons with a given name (`corosync`, `pacemaker-controld`), or the server of a resource. */
 const process = z
   .strictObject({
     kind: z.literal('process'),

@@ -7,7 +7,7 @@ import type { UnprotectedDependency } from './dependencies';
 
 /** What went wrong in a scenario. Nodes are named by their machines. */
 export type StressSymptom =
-  /** The service is down before any fault. */
+  /** The service, or only its member `resource`, is down before any fault. */
   | { readonly kind: 'not-running'; readonly service: string; readonly resource?: string }
   /** The service doesn't come back. With `resource`, only that member is missing, and clients still get their answers. With `outageMs`, it comes back, but after more than five minutes. */
   | { readonly kind: 'not-recovered'; readonly service: string; readonly resource?: string; readonly outageMs?: number }
@@ -40,11 +40,11 @@ export type StressSymptom =
       readonly port: number | null;
       readonly client?: string;
     }
-  /** The resource fails to start or stop on the node when its service is moved. */
+  /** The resource fails to start or stop on the node in a planned step, such as a move or a reboot. Or a clone has failed there before any fault. */
   | { readonly kind: 'cannot-start' | 'cannot-stop'; readonly resource: string; readonly machine: string }
-  /** The resource's live migration fails on `machine`, so the cluster stops and starts it instead. */
+  /** A guest's live migration fails on `machine`, so the cluster stops and starts it instead. */
   | { readonly kind: 'cannot-migrate'; readonly resource: string; readonly machine: string }
-  /** The cluster has lost the node and has not fenced it. */
+  /** A partition with quorum has lost the node and has not fenced it. */
   | { readonly kind: 'not-fenced'; readonly machine: string }
   /** Fencing `target` cut the power of `machine`. */
   | { readonly kind: 'wrong-machine-fenced'; readonly target: string; readonly machine: string }

@@ -14,7 +14,6 @@ import {
   optional,
   resource,
   seconds,
-  shows,
   translated,
 } from './schema-fields';
 import { SEARCH_KINDS } from './search-kinds';
@@ -34,7 +33,10 @@ export const probe = z.strictObject({
     en: 'The exit status that is wanted; default 0.',
     ko: '기대하는 종료 코드입니다. 기본값은 0입니다.',
   }),
-  shows: z.optional(shows),
+  shows: optional(expression, {
+    en: 'A regular expression that the standard output must match; ^ and $ are the ends of a line.',
+    ko: '표준 출력과 맞아야 하는 정규 표현식입니다. ^와 $는 줄의 처음과 끝입니다.',
+  }),
   limit: optional(seconds, {
     en: 'Simulated seconds after which it counts as failed; default 60.',
     ko: '이 시간(시뮬레이션 초)이 지나면 실패입니다. 기본값은 60입니다.',
@@ -53,8 +55,8 @@ const puzzle = z.strictObject({
     ko: '인정하는 피해입니다. 생략하면 모든 피해를 인정합니다.',
   }),
   fenceOutage: optional(seconds, {
-    en: 'In the replay, a failing fence device works again after at most this many seconds.',
-    ko: '재생할 때 펜스 장치의 장애는 늦어도 이 시간(초)이 지나면 해제됩니다.',
+    en: 'The student must repair a failing fence device. In the replay, that happens after at most this many seconds.',
+    ko: '펜스 장치의 장애는 학생이 해제해야 합니다. 재생할 때는 늦어도 이 시간(초)이 지나면 해제됩니다.',
   }),
   text: optional(translated, {
     en: 'Why the cluster broke. It is shown once the goal is met.',
@@ -124,8 +126,8 @@ export const behaviour = z.strictObject({
       }),
     ]),
     {
-      en: 'A node, or all: another node can fence it, and no other machine is hit.',
-      ko: '노드 하나 또는 all입니다. 다른 노드가 그 노드를 펜싱할 수 있고, 엉뚱한 머신이 꺼지지 않습니다.',
+      en: 'A node, or all: another node can fence it, and no other machine is hit. Its fallback devices are tried too (docs/reference/judge.md).',
+      ko: '노드 하나 또는 all입니다. 다른 노드가 그 노드를 펜싱할 수 있고, 엉뚱한 머신이 꺼지지 않습니다. 예비 장치도 시험합니다(docs/reference/judge.md).',
     },
   ),
   running: optional(z.union([resource, z.strictObject({ resource, on: anyMachine })]), {
@@ -178,7 +180,10 @@ export const behaviour = z.strictObject({
         ko: 'http(s) URL, 호스트:포트, 또는 ping을 보낼 호스트입니다.',
       }),
       from: anyMachine,
-      shows: z.optional(shows),
+      shows: optional(expression, {
+        en: 'Only with a URL: a regular expression that the page must match.',
+        ko: 'URL에만 씁니다. 페이지의 내용과 맞아야 하는 정규 표현식입니다.',
+      }),
     }),
     {
       en: 'A client on a machine gets an answer from an address.',

@@ -10,8 +10,8 @@ const url = z
 export const customersSchema = z
   .strictObject({
     order: field(url, {
-      en: "The URL at which an order is placed, with an IPv4 address. The word ORDER stands for the order's name.",
-      ko: '주문을 보낼 URL이며 호스트는 IPv4 주소로 씁니다. ORDER 자리에 주문 이름이 들어갑니다.',
+      en: "The http URL at which an order is placed, with an IPv4 address. The word ORDER stands for the order's name.",
+      ko: '주문을 보낼 http URL이며 호스트는 IPv4 주소로 씁니다. ORDER 자리에 주문 이름이 들어갑니다.',
     }),
     form: optional(z.string().check(z.maxLength(LIMITS.expression)), {
       en: 'The form that is posted to that URL, such as item=ORDER. Without it, an order is a GET request.',

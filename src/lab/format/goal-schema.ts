@@ -48,8 +48,8 @@ export const goal = z.strictObject({
     ko: '모두 통과해야 합니다. 순서대로 검사하지만, 오래 걸리는 검사는 뒤로 미룰 수 있습니다. 각각 조건, 프로브, 정답, 동작 검사 중 하나를 가집니다.',
   }),
   settling: optional(expression, {
-    en: "While this holds, a failing goal may still come true by itself: '!idle'.",
-    ko: "이 조건이 참인 동안은 목표가 저절로 이루어지기를 기다립니다. 예: '!idle'",
+    en: "While this holds, a failing goal may still come true by itself. Default with succeeds: '!idle'.",
+    ko: "이 조건이 참인 동안은 목표가 저절로 이루어지기를 기다립니다. succeeds가 있으면 기본값은 '!idle'입니다.",
   }),
   latched: optional(z.boolean(), {
     en: 'Once met it stays met. Default: true for a question, else false.',

@@ -76,8 +76,8 @@ export const promise = z.strictObject({
     ko: 'under의 장애를 주입할 머신입니다. 기본값은 공유 디스크를 제공하지 않는 모든 노드이며, 클러스터가 없으면 호스트를 제외한 실습의 머신입니다.',
   }),
   within: optional(z.number().check(z.minimum(0), z.maximum(900)), {
-    en: 'The longest outage, and the time that the cluster gets to deal with a fault, in seconds; default 120. It does not limit the outage of a restart.',
-    ko: '허용하는 최대 중단 시간이자 클러스터가 장애를 처리할 시간(초)입니다. 기본값은 120입니다. restart로 인한 중단에는 적용되지 않습니다.',
+    en: 'The longest outage, and the time that the cluster gets to deal with a fault, in seconds; default 120, at most 900. It does not limit the outage of a restart.',
+    ko: '허용하는 최대 중단 시간이자 클러스터가 장애를 처리할 시간(초)입니다. 기본값은 120, 최댓값은 900입니다. restart로 인한 중단에는 적용되지 않습니다.',
   }),
 });
 

@@ -30,13 +30,13 @@ export const translated = z.strictObject({
   en: field(z.string(), { en: 'The text in English.', ko: '영어 글입니다.' }),
 });
 
-/** Also `$node` in an entry with `each`, and the machine that runs a resource or doesn't. */
+/** Also `$node` in an entry with `each`, and the machine that runs a resource or another one. */
 export const machineReference = z
   .string()
   .check(z.regex(/^(([a-z]|\{\{ ?\w+ ?\}\})([a-z0-9-]|\{\{ ?\w+ ?\}\})*|\$node|(runs|spare)\(.+\))$/));
 export const anyMachine = field(machineReference, {
-  en: "A machine's short name in lower case, such as node1; or runs(RESOURCE), or spare(RESOURCE) for a node that doesn't run it.",
-  ko: 'node1처럼 소문자로 쓴 머신의 짧은 이름입니다. runs(리소스)는 그 리소스를 실행하는 노드, spare(리소스)는 실행하지 않는 노드입니다.',
+  en: "A machine's short name in lower case, such as node1; or runs(RESOURCE), or spare(RESOURCE) for another online node.",
+  ko: 'node1처럼 소문자로 쓴 머신의 짧은 이름입니다. runs(리소스)는 그 리소스를 실행하는 노드, spare(리소스)는 온라인인 다른 노드입니다.',
 });
 export const expression = z.string().check(z.maxLength(LIMITS.expression));
 export const seconds = z.number().check(z.minimum(0), z.maximum(LIMITS.seconds));

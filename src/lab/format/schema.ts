@@ -81,8 +81,8 @@ const handout = z.strictObject({
     ko: '실습 폴더 안의 경로입니다. 예: files/httpd.conf',
   }),
   machine: optional(machineName, {
-    en: 'The machine that gets it. Without one it is a download beside the text.',
-    ko: '파일을 둘 머신입니다. 없으면 본문 옆에서 내려받는 파일이 됩니다.',
+    en: 'The machine that gets it, for a text file only. Without one it is a download beside the text.',
+    ko: '파일을 둘 머신이며 텍스트 파일에만 씁니다. 없으면 본문 옆에서 내려받는 파일이 됩니다.',
   }),
   to: optional(z.string().check(z.regex(/^\//)), {
     en: 'Its whole path there, from /; default: its name in /root.',
@@ -108,8 +108,8 @@ export const labSchema = z.strictObject({
     ko: '쓰지 않아도 됩니다. `format`보다 크면 `format` 대신 이 값을 따릅니다.',
   }),
   exercise: optional(z.string(), {
-    en: 'The exercise of the course (ex01) or the place in a series. Built-in labs are listed in this order.',
-    ko: '과정의 연습 번호(ex01)나 시리즈의 순서입니다. 내장 실습은 이 순서로 나열됩니다.',
+    en: 'The exercise of the course (ex01) or the place in a series. Built-in labs are listed in this order, except on the Course page.',
+    ko: '과정의 연습 번호(ex01)나 시리즈의 순서입니다. 내장 실습은 과정 페이지를 제외하면 이 순서로 나열됩니다.',
   }),
   title: field(translated, { en: 'Its name in the list of labs.', ko: '실습 목록에 보이는 이름입니다.' }),
   duration: optional(z.int().check(z.minimum(1), z.maximum(LIMITS.seconds / 60)), {
@@ -117,12 +117,12 @@ export const labSchema = z.strictObject({
     ko: '예상 소요 시간(분)입니다. 실습 목록에 표시되며, 제한 시간은 아닙니다.',
   }),
   subject: optional(z.enum(['cluster', 'fencing', 'storage', 'hypervisor']), {
-    en: 'cluster, fencing, storage or hypervisor. The topology opens on that subject, unless a lock hides it.',
-    ko: '구성도가 처음에 보여 줄 주제(cluster, fencing, storage, hypervisor)입니다. 잠금으로 가려진 경우는 제외합니다.',
+    en: 'cluster, fencing, storage or hypervisor. The topology opens on that subject, unless a lock hides it. storage is shown only with Details on.',
+    ko: '구성도가 처음에 보여 줄 주제(cluster, fencing, storage, hypervisor)입니다. 잠금으로 가려진 경우는 제외합니다. storage는 자세히 보기를 켰을 때만 보입니다.',
   }),
   difficulty: optional(z.enum(['beginner', 'intermediate', 'advanced']), {
-    en: 'beginner, intermediate or advanced. It is shown in the list of labs.',
-    ko: '난이도(beginner, intermediate, advanced)입니다. 실습 목록에 표시됩니다.',
+    en: 'beginner, intermediate or advanced. The list of labs shows only the last two.',
+    ko: '난이도(beginner, intermediate, advanced)입니다. 실습 목록에는 뒤의 두 가지만 표시됩니다.',
   }),
   world: field(z.string(), {
     en: "A start world (bare, ready, after-first-cluster …), or an exported world in the lab's folder (start.json.gz).",
@@ -133,16 +133,16 @@ export const labSchema = z.strictObject({
     ko: 'bare 또는 ready 월드의 머신, 네트워크, 디스크를 직접 정합니다.',
   }),
   after: optional(z.string(), {
-    en: 'A lab whose solution is played before this one begins.',
-    ko: '이 실습을 시작하기 전에 풀이를 실행해 둘 실습입니다.',
+    en: 'A lab whose solution is played before this one begins. Its machines replace those of world.',
+    ko: '이 실습을 시작하기 전에 풀이를 실행해 둘 실습입니다. world 대신 그 실습의 머신을 씁니다.',
   }),
   machines: field(list(machine, 1).check(z.maxLength(32)), {
-    en: 'Machines that get a terminal, first the one to type on.',
-    ko: '터미널을 열 머신입니다. 주로 입력할 머신을 먼저 씁니다.',
+    en: 'The machines that students work on, first the one whose terminal opens. The others of the world have terminals too.',
+    ko: '학생이 작업할 머신입니다. 첫 머신의 터미널이 먼저 열립니다. 여기에 없는 머신에도 터미널은 있습니다.',
   }),
   variables: optional(variablesSchema, {
-    en: 'Values that differ by student; {{name}} stands for one in lab.yaml, texts, scripts and handed-out files. Names have letters, digits and _.',
-    ko: '학생마다 다른 값입니다. lab.yaml, 본문, 스크립트, 나누어 주는 파일에서 {{name}}으로 씁니다. 이름에는 영문자, 숫자, _를 씁니다.',
+    en: 'Values that differ by student; {{name}} stands for one in lab.yaml, texts, scripts and handed-out files. Names have letters, digits and _, and begin with a letter.',
+    ko: '학생마다 다른 값입니다. lab.yaml, 본문, 스크립트, 나누어 주는 파일에서 {{name}}으로 씁니다. 이름은 영문자로 시작하며 숫자와 _도 쓸 수 있습니다.',
   }),
   files: optional(list(handout), {
     en: 'Files that are handed out, before before.sh is typed.',
@@ -157,8 +157,8 @@ export const labSchema = z.strictObject({
     ko: 'before.sh 다음에 주입해 두는 장애입니다.',
   }),
   minutes: optional(z.number().check(z.positive(), z.maximum(LIMITS.seconds / 60)), {
-    en: 'A time limit on the simulated clock: the machines are graded as they are when it ends.',
-    ko: '시뮬레이션 시계 기준의 제한 시간(분)입니다. 끝나는 순간의 상태로 채점합니다.',
+    en: 'A time limit on the simulated clock: the machines are graded as they are when it ends. An exam on a class server has its own time instead.',
+    ko: '시뮬레이션 시계 기준의 제한 시간(분)입니다. 끝나는 순간의 상태로 채점합니다. 수업 서버의 시험에서는 서버가 정한 시간을 따릅니다.',
   }),
   freeWaits: optional(z.boolean(), {
     en: "The time limit doesn't run while a command keeps the student waiting.",
@@ -215,8 +215,8 @@ export const labSchema = z.strictObject({
     ko: '목표와 시험, 보장 조건별 힌트입니다.',
   }),
   unaided: optional(z.boolean(), {
-    en: 'No hints are given but those that you write, as in a test.',
-    ko: '평가처럼, 직접 쓴 힌트 외에는 힌트를 주지 않습니다.',
+    en: 'No causes are shown during the work, and no hints unless you write some. If you do, the diagnosis may add its own.',
+    ko: '작업 중에 원인을 알려 주지 않고, 직접 쓴 힌트가 없으면 힌트도 주지 않습니다. 힌트를 쓰면 진단이 만든 힌트도 나올 수 있습니다.',
   }),
   customers: optional(customersSchema, {
     en: "How customers use the lab's shop over HTTP. A promise with keepsOrders needs them.",
@@ -239,12 +239,12 @@ export const labSchema = z.strictObject({
     ko: 'weaknesses처럼 배점이 0인 시험을 모두 통과하기 전까지 얻은 점수에서 빼는 비율(%)입니다.',
   }),
   tolerated: optional(z.union([z.literal('all'), list(z.union([weakness, tolerance]))]), {
-    en: 'The weaknesses that students may leave besides those of the start (docs/reference/weaknesses.md), or all. With all, a lab without exam or promises has no test, and its goals are not repeated.',
-    ko: '시작 상태에 있던 것 외에 학생이 남겨도 되는 약점(docs/reference/weaknesses.md) 또는 all입니다. all이면 exam과 promises가 없는 실습에는 시험이 없고 목표도 반복해서 검사하지 않습니다.',
+    en: 'The weaknesses that students may leave besides those of the start (docs/reference/weaknesses.md), or all. passMark, gradeAfterRestart and noWorse rule out a list. With all, a lab without exam, promises or stillWorks has no test.',
+    ko: '시작 상태에 있던 것 외에 학생이 남겨도 되는 약점(docs/reference/weaknesses.md) 또는 all입니다. passMark, gradeAfterRestart, noWorse가 있으면 목록을 쓸 수 없습니다. all이면 exam, promises, stillWorks가 없는 실습에는 시험이 없습니다.',
   }),
   exempt: optional(list(z.string().check(z.minLength(1))), {
-    en: 'The prover skips each mutant of the solution whose change, as it is printed, contains one of these texts. “without COMMAND” lets a step go unchecked, with a warning.',
-    ko: '풀이의 변형 가운데, 출력되는 변경 내용에 이 글이 들어 있는 것은 검증하지 않습니다. “without 명령”이라고 쓰면 그 단계를 확인하는 목표가 없어도 경고만 합니다.',
+    en: 'The prover skips each mutant of the solution whose change, as it is printed, contains one of these texts. “without COMMAND” lets a step go unchecked, with a warning. “broken NAME” lets a service stay down.',
+    ko: '풀이의 변형 가운데, 출력되는 변경 내용에 이 글이 들어 있는 것은 검증하지 않습니다. “without 명령”이라고 쓰면 그 단계를 확인하는 목표가 없어도 경고만 합니다. “broken 이름”은 그 서비스가 중단된 채로 남는 것을 허용합니다.',
   }),
   symptoms: optional(list(symptom), {
     en: 'What the text promises that students see; the prover looks.',

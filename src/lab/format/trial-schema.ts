@@ -53,8 +53,8 @@ export const trial = z.strictObject({
       }),
     }),
     {
-      en: 'No scenario of the stress test and no rule of the review is worse than before the faults of this lab. It replaces do and expect.',
-      ko: '스트레스 테스트의 시나리오와 구성 검토의 규칙 가운데 이 실습의 faults를 주입하기 전보다 나빠진 것이 없습니다. do와 expect를 대신합니다.',
+      en: "No scenario of the stress test and no rule of the review is worse than before the faults of this lab. It needs an empty expect, and rules out do, always and the lab's after.",
+      ko: '스트레스 테스트의 시나리오와 구성 검토의 규칙 가운데 이 실습의 faults를 주입하기 전보다 나빠진 것이 없습니다. expect는 빈 목록으로 쓰며, do, always, 실습의 after와 함께 쓸 수 없습니다.',
     },
   ),
   always: optional(z.strictObject(expected), {

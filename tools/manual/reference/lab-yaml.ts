@@ -61,7 +61,9 @@ export function labYamlPage(): string {
     if (inner.length === 0) return [row];
 
     const [source] = described.entries().find(([, each]) => JSON.stringify(each) === JSON.stringify(inner)) ?? [];
-    return source ? [row.with(1, `as ${code(source)}`)] : [row, ...rowsBelow(section, `${path}.`, field.schema)];
+    return source
+      ? [row.with(1, `${row[1]}, as in ${code(source)}`)]
+      : [row, ...rowsBelow(section, `${path}.`, field.schema)];
   }
 
   const fields = fieldsOf(labJsonSchema('en'));

@@ -29,8 +29,8 @@ const network = z.strictObject({
     ko: '10.20.0.0/24 같은 IPv4 서브넷입니다. /8부터 /30까지 씁니다.',
   }),
   router: optional(address, {
-    en: "The address of its router, such as 10.20.0.254. The network of a machine's first card has one anyway.",
-    ko: '10.20.0.254 같은 라우터 주소입니다. 머신의 첫 번째 카드가 연결된 네트워크에는 생략해도 라우터가 있습니다.',
+    en: "The address of its router, such as 10.20.0.254. The network of a machine's first card gets one, unless the machine is on a network that has one, or uses dhcp.",
+    ko: '10.20.0.254 같은 라우터 주소입니다. 머신의 첫 번째 카드가 연결된 네트워크에는 생략해도 라우터가 생깁니다. 그 머신이 라우터가 있는 다른 네트워크에 연결되어 있거나 dhcp를 쓰면 생기지 않습니다.',
   }),
 });
 
@@ -60,8 +60,8 @@ const card = z.strictObject({
 const guest = z.strictObject({
   name: machine,
   hostname: optional(hostName, {
-    en: 'Its host name. Default: its name and the domain.',
-    ko: '호스트 이름입니다. 기본값은 머신 이름에 도메인을 붙인 것입니다.',
+    en: 'Its host name, unless it is bare. Default: its name and the domain.',
+    ko: '호스트 이름이며 bare 머신에는 설정하지 않습니다. 기본값은 머신 이름에 도메인을 붙인 것입니다.',
   }),
   libvirtName: optional(hostName, {
     en: 'What the hypervisor calls it, such as rhel9-db1. Default: its name.',
@@ -84,8 +84,8 @@ const guest = z.strictObject({
     ko: 'address 대신 쓰는 네트워크 카드 목록입니다.',
   }),
   networks: optional(list(networkName, 1), {
-    en: 'The networks on which it has a card, instead of address or cards. Default: all.',
-    ko: 'address나 cards 대신, 카드를 하나씩 연결할 네트워크를 씁니다. 기본값은 전부입니다.',
+    en: "The networks on which it has a card, instead of address or cards. Default: all that networks lists, or else the first. In a topology without any card, address or router, eth0 comes before them, with dhcp on libvirt's default network.",
+    ko: 'address나 cards 대신, 카드를 하나씩 연결할 네트워크를 씁니다. 기본값은 networks에 쓴 모든 네트워크이고, networks가 없으면 첫 네트워크입니다. 카드, 주소, 라우터를 하나도 쓰지 않았다면 libvirt의 default 네트워크에서 dhcp를 쓰는 eth0이 그 앞에 옵니다.',
   }),
   number: optional(z.int().check(z.minimum(2), z.maximum(254)), {
     en: 'Its number in each subnet where it has no address. Default: 11 for the first machine, 12 for the second, and so on.',
@@ -112,8 +112,8 @@ const disk = z.strictObject({
 const hypervisor = z.strictObject({
   name: z.optional(machine),
   address: optional(addressWithPrefix, {
-    en: "Its IPv4 address. Default: the router's, or the first of each network.",
-    ko: 'IPv4 주소입니다. 기본값은 라우터의 주소 또는 각 네트워크의 첫 주소입니다.',
+    en: "Its IPv4 address. Default: the router's, or the first of each network, or the last if that is taken.",
+    ko: 'IPv4 주소입니다. 기본값은 라우터의 주소 또는 각 네트워크의 첫 주소(사용 중이면 마지막 주소)입니다.',
   }),
   password: optional(credential, {
     en: "Root's password, in ASCII. Default: the machines'.",
@@ -156,8 +156,8 @@ export const topology = z.strictObject({
     ko: '머신이 부팅하는 디스크입니다. 기본값은 sda이며, 다른 디스크의 이름에 따라 바뀝니다.',
   }),
   hostsFile: optional(z.boolean(), {
-    en: 'With false, /etc/hosts stays as it was installed.',
-    ko: 'false이면 /etc/hosts를 설치 직후 상태로 둡니다.',
+    en: "With false, the guests' /etc/hosts stays as it was installed.",
+    ko: 'false이면 가상 머신의 /etc/hosts를 설치 직후 상태로 둡니다.',
   }),
   hosts: optional(z.record(hostName, address), {
     en: 'Further names for /etc/hosts: {www.corp.test: 10.20.0.50}.',
