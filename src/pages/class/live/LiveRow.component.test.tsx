@@ -3,7 +3,9 @@ import { expect, test, vi } from 'vitest';
 import { gradebookOf } from '../../../classroom/gradebook/gradebook';
 import type { ExamOverview } from '../../../classroom/sittings/overview';
 import type { Sitting } from '../../../classroom/sittings/sitting';
+import { readSyllabus } from '../../../course/syllabus/read';
 import { asTranslated } from '../../../text/translated';
+import { ASSIGNABLE_LABS } from '../../shared/assignable-labs';
 import { LiveRow } from './LiveRow';
 
 vi.mock('./actions', () => ({}));
@@ -49,4 +51,24 @@ test('a row has the step, the headline and the error, all as text', () => {
   expect(screen.getByRole('row')).toHaveTextContent(
     /Step 3, slides.*LVM.*<img src=x> is stopped.*node1# pcs status.*Error: <b>no cluster<\/b>/,
   );
+});
+
+test.each([
+  ['whole-course--cluster--slides', true],
+  ['whole-course-2025--cluster--slides', false],
+  ['first-cluster', false],
+])('in a class of the 2025 edition, %s is called the other edition: %s', (id, isOther) => {
+  const files = { 'course.yaml': 'title: Week\ndays: [{activities: [{lab: whole-course-2025}]}]' };
+  const gradebook = gradebookOf([], new Map(), readSyllabus(files, ASSIGNABLE_LABS), ASSIGNABLE_LABS);
+  const status = { activity: { id, title: asTranslated('The first cluster') } };
+  const student = { id: 'a', name: 'Student A', code: 'A', hasCluster: true, status };
+  render(
+    <table>
+      <tbody>
+        <LiveRow student={student} gradebook={gradebook} open={() => {}} />
+      </tbody>
+    </table>,
+  );
+
+  expect(screen.queryByText(/other edition/) !== null).toBe(isOther);
 });

@@ -3,6 +3,8 @@ import { hasOverdueWork, recordedProgress, stateOf } from '../../../classroom/li
 import type { LiveStudent, RunSummary } from '../../../classroom/live/protocol';
 import type { ExamsOverview } from '../../../classroom/sittings/overview';
 import { endOf } from '../../../classroom/sittings/sitting';
+import { editionOfCourse } from '../../../course/whole-course';
+import { ownerOf } from '../../../lab/steps/outline';
 import { useMessages, useTranslate } from '../../messages';
 import { GoalText } from '../../shared/ui/GoalText';
 import { TimeLeft } from '../exams/TimeLeft';
@@ -18,6 +20,15 @@ function gradeToShow({ columns, rows }: Gradebook, member: string, openLab?: str
   return (
     grades.find(({ column }) => column.id === openLab) ?? grades.sort((a, b) => dateOf(b).localeCompare(dateOf(a)))[0]
   );
+}
+
+const editionOfPart = (id: string) => editionOfCourse(ownerOf(id) ?? '');
+
+/** Both editions of the whole course have steps of the same titles. */
+function isInOtherEdition({ columns }: Gradebook, lab: string): boolean {
+  const assigned = columns.flatMap(({ id, day }) => (day ? (editionOfPart(id) ?? []) : []));
+  const open = editionOfPart(lab);
+  return open !== undefined && assigned.length > 0 && !assigned.includes(open);
 }
 
 /** Without a report, a running sitting says more than the record, which has no exams. */
@@ -68,6 +79,9 @@ export function LiveRow({
       <td className="live-activity">
         {activity?.step && <small>{words.step[activity.step.kind](activity.step.number)}</small>}
         {activity && translate(activity.title)}
+        {activity && isInOtherEdition(gradebook, activity.id) && (
+          <small className="is-warn">{words.otherEdition}</small>
+        )}
         {exams && <TimeLeft overview={exams} student={id} />}
         {progress && (
           <small>
