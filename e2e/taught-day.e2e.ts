@@ -189,3 +189,21 @@ test('in a lab, the remote opens the step of its command', async ({ page }) => {
   await expect(step).toContainText('Add a resource');
   await expect(step.getByText('pcs resource create')).toBeInViewport();
 });
+
+test('a reload keeps the edition that the lecturer chose, and the place of the remote', async ({ page }) => {
+  const lecturer = new Student(page);
+  await lecturer.open('en', { address: '#lab=whole-course&present', machine: 'host' });
+  await button(page, 'Switch to the 2025 edition').click();
+  const place = page.locator('.presenter').getByRole('status');
+  await expect(place).toHaveText(/^0 \/ [1-9]/);
+  await lecturer.waitForPrompt('host');
+  for (const does of ['Run', 'Type']) {
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.presenter')).toContainText(does);
+  }
+  await lecturer.waitUntilSaved();
+  await page.reload();
+
+  await expect(page.getByText('For the slides of 2025.')).toBeVisible();
+  await expect(place).toHaveText(/^1 \/ /);
+});

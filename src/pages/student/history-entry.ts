@@ -25,7 +25,7 @@ export const entryState = (): EntryState => history.state ?? {};
 export const noteInEntry = (change: EntryState): void => history.replaceState({ ...entryState(), ...change }, '');
 
 /** No fragment, or one that only says which machines to open. */
-const ONLY_MACHINES = /^(#(lab|cluster)=[^&]*(&(mode=\w+|class))*)?$/;
+const ONLY_MACHINES = /^(#(lab|cluster)=[^&]*(&(mode=\w+|student=[^&]*|class|present))*)?$/;
 
 /**
  * Gives each activity an entry in the browser's history, so that Back returns to the one before. A link makes its own entry.

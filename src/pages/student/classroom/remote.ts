@@ -9,7 +9,7 @@ import { useSettings } from '../../shared/state/settings';
 import { terminalOf } from '../../shared/terminals/pool';
 import { placeIn } from '../lab/steps/place';
 import { goToStep, useFollowing } from './following';
-import { usePresentedStep } from './presenting';
+import { usePresentedStep, useRemotePlace } from './presenting';
 
 /** A command, and the index of its step. It is -1 in the text before the first step. */
 type PlacedCommand = Command & { readonly step: number };
@@ -23,6 +23,13 @@ function commandsIn(text: string): PlacedCommand[] {
       .flatMap((block) => (block.kind === 'command' ? block.commands : []))
       .map((command) => ({ ...command, step: steps.indexOf(section) })),
   );
+}
+
+/** Where the remote was, if that is in the text's open step, and else at that step's first command. */
+function resumedAt(commands: readonly { step: number }[], open: number, left = -1): number {
+  const first = commands.filter(({ step }) => step < open).length;
+  const end = commands.filter(({ step }) => step <= open).length;
+  return left >= first && left <= end ? left : first;
 }
 
 /** A command that a question or a task still holds back stays hidden, for the lecturer to reveal. */
@@ -52,6 +59,11 @@ export function useRemote() {
   const [{ at, typed }, setPlace] = useState({ at: 0, typed: false });
   const command = commands[at];
 
+  const moveTo = (place: number) => {
+    useRemotePlace.setState({ lab, at: place });
+    setPlace({ at: place, typed: false });
+  };
+
   useEffect(() => {
     setPlace({ at: 0, typed: false });
     if (!lab) return setCommands([]);
@@ -59,16 +71,14 @@ export function useRemote() {
       .ask('lab.text', { language: useSettings.getState().language })
       .then((text) => {
         const all = commandsIn(text);
-        // A reload keeps the text's open step, and the earlier commands have run.
+        const left = useRemotePlace.getState();
         const open = placeIn(lab).position?.open ?? -1;
         setCommands(all);
-        setPlace({ at: all.filter(({ step }) => step < open).length, typed: false });
+        setPlace({ at: resumedAt(all, open, left.lab === lab ? left.at : undefined), typed: false });
       }, showError);
   }, [lab]);
 
-  useTypedCommand(typed ? command?.machine : undefined, (isOver) =>
-    setPlace({ at: isOver ? at + 1 : at, typed: false }),
-  );
+  useTypedCommand(typed ? command?.machine : undefined, (isOver) => moveTo(isOver ? at + 1 : at));
 
   const next = () => {
     if (!command) return;
@@ -79,7 +89,7 @@ export function useRemote() {
   };
   const back = () => {
     if (typed && command) terminalOf(command.machine).typist.takeBack();
-    setPlace({ at: typed ? at : Math.max(0, at - 1), typed: false });
+    moveTo(typed ? at : Math.max(0, at - 1));
   };
   if (scenes) {
     const does = scene < scenes.length ? 'next' : 'end';

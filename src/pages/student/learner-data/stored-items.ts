@@ -224,6 +224,7 @@ export const STORED_ITEMS: Readonly<Record<string, StoredItem>> = {
 
   'quorate.page': THIS_SCREEN,
   'quorate.presenting': THIS_SCREEN,
+  'quorate.remote': THIS_SCREEN,
   'quorate.screen-order': THIS_SCREEN,
   'quorate.settings': THIS_SCREEN,
   'quorate.work-here': THIS_SCREEN,
