@@ -76,7 +76,7 @@ test('a student catches up, passes an exercise, and goes on with the same machin
 
   await test.step('an earlier step says so, and asks before it replaces later work', async () => {
     await chooseStep(/Access control lists/);
-    await expect(column.root).toContainText('You began another part later', SLOW);
+    await expect(column.root).toContainText('keep their own machines', SLOW);
     await column.showText();
     await column.button(/^Next step$/).click();
     await dialog.getByRole('button', { name: 'Open it as I left it' }).click();

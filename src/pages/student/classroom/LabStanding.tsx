@@ -84,7 +84,10 @@ function GradeLine({ lab }: { lab: LabView }) {
     grade?.change && t.change(grade.change),
   ];
   const isUntested = Boolean(lab.trials?.length) && !lab.exam && scoreOf(lab.goals, verdicts).passed;
-  const remarks = [isOutdated && t.outdated, isUntested && t.untested].filter(Boolean).join(', ');
+  const hasUnticked = lab.ticks?.some(({ kind }) => kind === 'early');
+  const remarks = [isOutdated && t.outdated, isUntested && t.untested, hasUnticked && t.unticked]
+    .filter(Boolean)
+    .join(', ');
   return (
     <p className={styles.standing} title={grade && isFixed(grade) ? t.fixed : t.rule} data-grade>
       <b>{parts.filter(Boolean).join(' · ')}</b>{' '}

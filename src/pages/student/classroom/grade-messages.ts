@@ -23,6 +23,7 @@ const en = {
   now: (score: Score) => `Your machines now: ${figures(score)}`,
   outdated: 'in the old version that you have open',
   untested: 'before the test',
+  unticked: 'with goals that hold but have no tick yet',
   withheld: (percent: number) => `${percent}% of the points are withheld until the whole test passes.`,
   lowered: (lab: string, before: Score, now: ToldScore) =>
     now.isUnverified
@@ -52,6 +53,7 @@ const ko: typeof en = {
   now: (score) => `현재 머신: ${figures(score)}`,
   outdated: '지금 열린 이전 버전 기준',
   untested: '테스트 전',
+  unticked: '충족되었지만 아직 체크되지 않은 목표 포함',
   withheld: (percent) => `테스트를 모두 통과할 때까지 점수의 ${percent}%가 보류됩니다.`,
   lowered: (lab, before, now) =>
     now.isUnverified

@@ -68,7 +68,7 @@ const en = {
     type: 'Type',
     run: 'Run',
     next: 'Next',
-    end: 'No more steps',
+    end: 'The end',
     leave: 'Leave',
   },
 };
@@ -140,7 +140,7 @@ const ko: typeof en = {
     type: '입력',
     run: '실행',
     next: '다음',
-    end: '남은 단계가 없습니다',
+    end: '끝입니다',
     leave: '끝내기',
   },
 };

@@ -50,7 +50,9 @@ export function LabText({ lab }: { lab: LabView }) {
   const [position, setStep] = usePosition(plan, lab);
   const [isWhole, setWhole] = useKeptState(`${lab.id} whole text`, false);
   const played = isWhole ? null : plan;
-  const skipped = plan && skippedStep(plan.steps, lab, isWhole ? undefined : position.furthest);
+  // Slides have no points that a skipped step could hold back.
+  const scored = part?.kind === 'slides' ? null : plan;
+  const skipped = scored && skippedStep(scored.steps, lab, isWhole ? undefined : position.furthest);
 
   // A trial's title can give away a drill's fault, or the outcome of an earlier step.
   const isAtEnd = played ? position.open === played.steps.length - 1 : sections !== null;

@@ -171,7 +171,7 @@ test('a running program is named before going on ends it', async () => {
 
 test('an earlier part says so, and asks before it replaces later work', async () => {
   show(SLIDES, { [SLIDES]: begun(1), [EXERCISE]: begun(2) });
-  expect(screen.getByRole('status')).toHaveTextContent('You began another part later');
+  expect(screen.getByRole('status')).toHaveTextContent('keep their own machines');
 
   await press('Begin the exercise');
   await press('Open it as I left it');
