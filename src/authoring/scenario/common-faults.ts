@@ -141,7 +141,8 @@ function restart({ world, topology }: Baseline): PlannedFault {
     ...manual.map(({ name }) => run(name, 'systemctl start --no-block pacemaker')),
   ];
 
-  return { id: 'restart', picture: 'restart', name: FAULTS.restart, actions, victims: guests.map(({ name }) => name) };
+  const name = manual.length > 0 ? FAULTS.restartByHand : FAULTS.restart;
+  return { id: 'restart', picture: 'restart', name, actions, victims: guests.map((each) => each.name) };
 }
 
 function lostConnections(baseline: Baseline, holder: string, subjects: string): PlannedFault[] {

@@ -109,7 +109,7 @@ function staying(service: WatchedService, returning: string, played: Played): Fa
   const wording: Wording = {
     id: uniqueId(`stays ${service.id}`, []),
     text: DEMANDS.staysPut(service.name),
-    demanded: played.subject.raisesStickiness ? 'always' : hasMoved ? 'if-changed' : 'on-request',
+    demanded: played.subject.stickier.includes(service) ? 'always' : hasMoved ? 'if-changed' : 'on-request',
     missed: (run) => (run.moments.some(isAway) ? OUTCOMES.movesBack : OUTCOMES.neverLeaves(returning)),
     met: OUTCOMES.staysPut,
   };
@@ -124,7 +124,7 @@ function placements(service: WatchedService, played: Played): FaultCandidate[] {
 
   const elsewhere = broken?.holderOf(service);
   const isTask = isPreferred(service, holder, repaired.end, subject);
-  if (fault.returns && holder !== fault.returns && (!isTask || subject.raisesStickiness))
+  if (fault.returns && holder !== fault.returns && (!isTask || subject.stickier.includes(service)))
     return [staying(service, fault.returns, played)];
   if (!isTask && (elsewhere ?? holder) === holder) return [];
 

@@ -226,6 +226,10 @@ export const FAULTS = {
   dies: (name: string) => ({ ko: `${name} 강제 종료`, en: `${name} dies` }),
   returns: (machine: string) => ({ ko: `${machine} 스탠바이 후 복귀`, en: `${machine} returns from standby` }),
   restart: { ko: '전체 재시작', en: 'All machines restart' },
+  restartByHand: {
+    ko: '전체 재시작 후 클러스터 수동 시작',
+    en: 'All machines restart, and the cluster is started by hand',
+  },
   fencingFails: (machine: string) => ({
     ko: `펜싱이 안 되는 ${machine} 멈춤`,
     en: `${machine} freezes and its fencing fails`,

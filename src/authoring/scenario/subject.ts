@@ -33,8 +33,8 @@ export interface Subject {
   readonly mount?: { readonly selector: string; readonly directory: string; readonly holder: string };
   /** The repair changes a preference, or gives one more weight by a lower stickiness. */
   readonly changesPreference: boolean;
-  /** The repair makes the first service keep to its node more firmly. */
-  readonly raisesStickiness: boolean;
+  /** The services that the repair makes keep to their nodes more firmly. */
+  readonly stickier: readonly WatchedService[];
 }
 
 const PREFERENCE = /^(prefers|score|rule) /;
@@ -55,8 +55,8 @@ const addedIn = ({ world, topology }: Baseline, broken: World): string[] =>
     .filter((selector) => !valueIn(broken, `resource ${selector}`, 'agent'))
     .filter((selector) => !valueIn(world, `resource ${selector}`, 'cloned'));
 
-const stickinessIn = (world: World, service?: WatchedService): number =>
-  (service && amountOf(valueIn(world, `resource ${service.selector}`, 'meta resource-stickiness'))) ?? 0;
+const stickinessIn = (world: World, { selector }: WatchedService): number =>
+  amountOf(valueIn(world, `resource ${selector}`, 'meta resource-stickiness')) ?? 0;
 
 export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> => {
   const broken = repair.states[0] as World;
@@ -64,7 +64,7 @@ export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> =>
   const services = servicesIn(repaired);
 
   const effects = effectsBetween(broken, repair.end).flatMap(entriesOf);
-  const [before, after] = [stickinessIn(broken, services[0]), stickinessIn(repair.end, services[0])];
+  const gainOf = (service: WatchedService) => stickinessIn(repair.end, service) - stickinessIn(broken, service);
 
   return {
     repair,
@@ -74,8 +74,8 @@ export const subjectOf = weakMemoize(async (repair: Repair): Promise<Subject> =>
     isDown: services[0] !== undefined && !(await passes([services[0].check], broken)),
     added: addedIn(repaired, broken),
     mount: mountIn(repaired),
-    changesPreference: after < before || effects.some(({ key }) => PREFERENCE.test(key)),
-    raisesStickiness: after > before,
+    changesPreference: services.some((each) => gainOf(each) < 0) || effects.some(({ key }) => PREFERENCE.test(key)),
+    stickier: services.filter((each) => gainOf(each) > 0),
   };
 });
 

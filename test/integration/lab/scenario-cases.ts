@@ -16,6 +16,8 @@ const FENCE = 'fence_virsh ip=192.168.122.1 username=root password=centos';
 const HOST_MAP = 'pcmk_host_map="node1:node1;node2:node2"';
 const FENCING_ON = 'node1# pcs property set stonith-enabled=true';
 const FENCING_OFF = 'node1# pcs property set stonith-enabled=false';
+const SECOND_ADDRESS = `node1# pcs resource create kiosk IPaddr2 ip=192.168.90.215 cidr_netmask=24 --disabled
+node1# pcs constraint location kiosk prefers node3=50; pcs resource enable kiosk --wait`;
 const CLEANUP = 'node1# pcs resource cleanup';
 
 export const CROSSED_FENCE: ScenarioCase = {
@@ -211,6 +213,18 @@ node2# pcs constraint location web prefers node1=50`,
       'node1# pcs resource defaults update resource-stickiness=10',
       'node1# pcs constraint location web avoids node1',
       'node1# pcs constraint location web prefers node2=200',
+    ],
+  },
+  {
+    name: 'a second service that must not fail back',
+    cluster: 'trio',
+    damage: '',
+    repair: `${SECOND_ADDRESS}
+node1# pcs resource meta kiosk resource-stickiness=200`,
+    right: [SECOND_ADDRESS],
+    wrong: [
+      `${SECOND_ADDRESS}
+node1# pcs resource meta kiosk resource-stickiness=10`,
     ],
   },
   {
