@@ -17,7 +17,8 @@ function endpointsOf({ behaviour, probe }: Check): Endpoint[] {
   if (!address || address.startsWith('127.')) return [];
 
   const client = behaviour?.servedAt?.from ?? probe?.machine;
-  return [{ address, port: Number(port ?? (scheme === 'https' ? 443 : 80)), client }];
+  const isPinged = behaviour?.servedAt && !scheme && !port;
+  return [{ address, port: isPinged ? null : Number(port ?? (scheme === 'https' ? 443 : 80)), client }];
 }
 
 /** Only what the student may know counts: no hidden goal, no verdict before an exam's end, and no trial that is withheld. */

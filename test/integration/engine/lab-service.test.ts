@@ -1,5 +1,6 @@
 /** The page knows a lab's own service, also when the cluster's configuration doesn't. */
 import { expect, test } from 'vitest';
+import { gradableLab } from '../../../src/authoring/partial-lab';
 import { concealed } from '../../../src/engine/feeds/concealment';
 import { publicViewOf } from '../../../src/engine/feeds/public-view';
 import { sceneViewOf } from '../../../src/engine/feeds/scene-view';
@@ -40,6 +41,19 @@ test('hidden goals, withheld trials and work that is graded at the end declare n
   expect(declaredServiceOf(lab, false).endpoints).toEqual([{ address: '192.168.90.200', port: 8080, client: 'host' }]);
   expect(declaredServiceOf(hidden, false).endpoints).toEqual([]);
   expect(declaredServiceOf({ ...lab, gradeAfterRestart: true }, true).endpoints).toEqual([]);
+});
+
+test.each([
+  ['192.168.90.9', null],
+  ['192.168.90.9:22', 22],
+  ['http://192.168.90.9', 80],
+])('what is served at %s has the port %s', (address, port) => {
+  const goals = [{ id: 'up', text: 'Up', checks: [{ servedAt: { address, from: 'host' } }] }];
+  const lab = gradableLab({
+    'lab.yaml': JSON.stringify({ id: 'a', title: 'A', world: 'ready', machines: ['host'], goals }),
+  });
+
+  expect(lab && declaredServiceOf(lab, true).endpoints).toEqual([{ address: '192.168.90.9', port, client: 'host' }]);
 });
 
 test.each(catalogue.labs.map(({ id }) => id))(
