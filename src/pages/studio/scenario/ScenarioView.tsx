@@ -5,6 +5,7 @@ import { useSettings } from '../../shared/state/settings';
 import { useDraft } from '../drafts/draft';
 import { useDraftSession } from '../exercise/draft-session';
 import { ExerciseSteps } from '../exercise/ExerciseSteps';
+import { applyEdits } from '../exercise/readiness';
 import { ClusterStep } from './ClusterStep';
 import { HandOutStep } from './HandOutStep';
 import { RecordedLines } from './RecordedLines';
@@ -72,7 +73,7 @@ function RecordedSteps({ steps }: { steps: ScenarioSteps }) {
       written={steps.written}
       isBusy={!isCurrent}
       lacksWork={(name) => (name === 'repair' ? scenario.repair === '' : name === 'ticket' && !title)}
-      open={openStep}
+      open={(name) => applyEdits() && openStep(name)}
     >
       {screen()}
     </StepPage>
