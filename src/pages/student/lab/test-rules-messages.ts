@@ -20,7 +20,7 @@ const en = {
     access:
       'Don’t offer the data to every machine, or root’s rights to every user or a service account. Open at most ten ports on a machine that nothing needs.',
     finish:
-      'Finish with every node online and healthy, and every resource running. Take back the moves, bans, standby and maintenance that you only tried, and clear the failures that bar a node.',
+      'Finish with every node online and healthy, and every resource running that isn’t meant to stay stopped. Take back the moves, bans, standby and maintenance that you only tried, and clear the failures that bar a node.',
   },
 };
 
@@ -43,7 +43,7 @@ const ko: typeof en = {
     access:
       '데이터를 아무 머신에나 공개하거나 root 권한을 모든 사용자나 서비스 계정에 주지 않습니다. 필요 없는 포트는 머신마다 10개까지만 허용됩니다.',
     finish:
-      '모든 노드가 정상적으로 온라인이고 모든 리소스가 실행되는 상태로 끝냅니다. 시험 삼아 설정한 이동, 금지, 스탠바이, 유지보수 모드는 되돌리고, 노드의 인계를 막는 실패 기록은 지웁니다.',
+      '모든 노드가 정상적으로 온라인이고 일부러 멈춰 둔 것 외의 모든 리소스가 실행되는 상태로 끝냅니다. 시험 삼아 설정한 이동, 금지, 스탠바이, 유지보수 모드는 되돌리고, 노드의 인계를 막는 실패 기록은 지웁니다.',
   },
 };
 
