@@ -44,8 +44,9 @@ export function GoalsStep({ scenario }: { scenario: Scenario }) {
   const own = Object.entries(goals).flatMap(([key, goal]) =>
     goal && !proposed.includes(key) ? { key, text: asTranslated(key) } : [],
   );
-  const offers = lab.offers.map(({ key, text }) => {
+  const offers = lab.offers.flatMap(({ key, text }) => {
     const isTaken = Boolean(entryOf(goals, key));
+    if (!isTaken && lab.proposals.some((goal) => goal.text.en === text.en)) return [];
     return { key, text, isTaken, toggle: () => changeGoal(session, key, isTaken ? undefined : {}) };
   });
 

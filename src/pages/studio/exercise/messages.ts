@@ -14,7 +14,8 @@ const en = {
   saveText: 'Save as Markdown',
 
   machines: 'Machines, addresses and disks',
-  machinesNote: 'These were guessed from your text. Correct any that differ.',
+  machinesNote:
+    'These were guessed from your text. Correct any that differ. Renaming one doesn’t change your words or commands.',
   nodesQuestion: 'Which machines are the nodes?',
   doubted: (names: string) =>
     `The import may have missed a node, or made up a name: ${names}. A step on all nodes, and its goal, will be for each one that you list.`,
@@ -68,7 +69,7 @@ const ko: typeof en = {
   saveText: 'Markdown으로 저장',
 
   machines: '머신, 주소, 디스크',
-  machinesNote: '문서에서 추측한 내용입니다. 다른 부분이 있으면 고치십시오.',
+  machinesNote: '문서에서 추측한 내용입니다. 다른 부분이 있으면 고치십시오. 이름을 바꿔도 문장과 명령은 그대로입니다.',
   nodesQuestion: '어떤 머신이 노드입니까?',
   doubted: (names) =>
     `빠진 노드나 임의로 붙인 이름이 있을 수 있습니다: ${names}. 모든 노드에서 하는 단계와 그 목표는 여기에 적은 노드 전체에 적용됩니다.`,
