@@ -6,7 +6,7 @@ import { randomInteger } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import { logTo } from '../../machine/log';
 import { isAddress } from '../../network/addresses';
-import { connect } from '../../network/reach';
+import { checkEstablished, connect } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import type { RingId } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
@@ -86,10 +86,15 @@ export function goOn(world: World, machine: QdeviceMachine, stage: ConnectStage)
     arrive(world, machine, way.machine, way.source);
 }
 
+/** A connection that stands outlasts a port that firewalld closes. */
 function wayToServer(world: World, machine: QdeviceMachine) {
   const { host, port } = machine.qdevice.settings;
   const [address] = isAddress(host) ? [host] : resolveHost(world, machine.name, host);
-  return address === undefined ? null : connect(world, machine.name, address, port, 'tcp');
+  if (address === undefined) return null;
+
+  return machine.qdevice.link.state === 'connected'
+    ? checkEstablished(world, machine.name, address, port)
+    : connect(world, machine.name, address, port, 'tcp');
 }
 
 function isServerSuspended(world: World, name: string): boolean {
