@@ -21,7 +21,7 @@ import { worldOf } from './worlds';
 
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
 const MEANS =
-  /^(file|disk|volume \S+ disks|follows|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
+  /^(file|firewall|disk|volume \S+ disks|follows|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
 
 /** Authors write these out by habit, among the options that matter. */
 const DETAIL = /^(op|parameter) /;

@@ -372,6 +372,18 @@ node3# iscsiadm -m node -l`,
     ],
   },
   {
+    name: 'a closed port of the mirror',
+    cluster: 'drbd',
+    damage: `node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
+node2# drbdadm disconnect --force r0; drbdadm connect r0`,
+    repair: 'node1-2# firewall-cmd --permanent --add-port=7788/tcp; firewall-cmd --reload\nwait# 60',
+    right: [
+      `node1-2# firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=192.168.90.0/24 port port=7788 protocol=tcp accept'; firewall-cmd --reload
+wait# 60`,
+    ],
+    wrong: ['node1-2# firewall-cmd --add-port=7788/tcp\nwait# 60'],
+  },
+  {
     name: 'a closed port of the target',
     cluster: 'san',
     damage: `node4# firewall-cmd --permanent --remove-service=iscsi-target --remove-port=3260/tcp; firewall-cmd --reload
