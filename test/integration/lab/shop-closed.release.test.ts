@@ -52,7 +52,7 @@ describe.each(['solution.sh', 'solution-san.sh', 'solution-replication.sh'])('%s
     ['its starts have failed', FAILED_STARTS],
     ['it is failing over', 'host# virsh destroy node1; sleep 5'],
     ['its web server was deleted', 'node1# pcs resource delete web', /pcs resource create web/],
-    ['its address was deleted', 'node1# pcs resource delete vip', /.*pcs resource create vip.*/],
+    ['its address was deleted', 'node1# pcs resource delete vip', /(nmcli .*\n){2}pcs resource create vip.*/],
     ['both nodes are in standby', 'node1# pcs node standby --all --wait'],
     ['all machines are off', 'host# for n in node{1..4}; do virsh destroy $n; done'],
     ['its database is disabled', 'node1# pcs resource disable db --wait'],
