@@ -3,7 +3,7 @@
  * default only if no outcome depends on it.
  */
 import { votersOf } from '../../analysis/stress/faults';
-import { selectorIn, valueIn } from '../../lab/grading/state';
+import { isHeld, selectorIn, valueIn } from '../../lab/grading/state';
 import type { World } from '../../world/world';
 import { gradedNearMisses, type NearMiss, tryNearMisses } from '../chooser/near-misses';
 import { uniqueId } from '../lab-yaml';
@@ -21,7 +21,7 @@ import { worldOf } from './worlds';
 
 /** One way among others to an effect, a student's own choice, or a trace of the work. */
 const MEANS =
-  /^(file|firewall|disk|volume \S+ disks|follows|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
+  /^(file|disk|volume \S+ disks|follows|rule text|score|package|token|hosts|parameter (ip|username|password|nic|cidr_netmask))\b/;
 
 /** Authors write these out by habit, among the options that matter. */
 const DETAIL = /^(op|parameter) /;
@@ -63,7 +63,8 @@ async function neededChanges(changes: readonly Change[], scenario: Scenario, row
 
   // What a repair changes besides the damage is the author's taste.
   const healthy = await worldOf(scenario, 'healthy');
-  const isDamaged = ({ subject: owner, key }: Change) =>
+  const isDamaged = ({ subject: owner, key, value }: Change) =>
+    isHeld(healthy, { subject: owner, key, value }) ||
     valueIn(healthy, owner, key) !== valueIn(subject.starts.broken, owner, key);
   const tasks =
     scenario.damage.trim() === '' ? ends : ends.filter((change) => isDamaged(change) || isByMeaning(change));

@@ -204,6 +204,19 @@ node2# pcs constraint location web prefers node1=50`,
     wrong: ['node1# pcs resource clear web', 'node1# pcs constraint location web prefers node2'],
   },
   {
+    name: 'a closed port of pcsd beside a ban',
+    cluster: 'pair',
+    damage: `node2# firewall-cmd --permanent --remove-service=high-availability; firewall-cmd --permanent --add-port=5404-5412/udp; firewall-cmd --reload
+node1# pcs resource ban web node2`,
+    repair: `node2# firewall-cmd --permanent --add-port=2224/tcp; firewall-cmd --reload
+node1# pcs resource clear web`,
+    right: [
+      `node2# firewall-cmd --add-service=high-availability; firewall-cmd --runtime-to-permanent
+node1# pcs resource clear web`,
+    ],
+    wrong: ['node1# pcs resource clear web'],
+  },
+  {
     name: 'a service that fails back',
     cluster: 'pair',
     damage: 'node1# pcs resource defaults update resource-stickiness=0; pcs constraint location web prefers node1=50',

@@ -27,6 +27,20 @@ test('a port is open if a range has it', async () => {
   expect(verdict(world, 'node1', 'firewall 7003/tcp', true)).toMatch(/7003\/tcp is closed/);
 });
 
+const admitting = (source: string) =>
+  `--add-rich-rule='rule family=ipv4 source address=${source} port port=7788 protocol=tcp accept'`;
+
+test.each([
+  [admitting('192.168.90.0/24'), true],
+  [admitting('192.168.90.120'), false],
+  ['--set-default-zone=trusted', false],
+])('after firewall-cmd %s, a port is open to all other machines: %s', async (option, isOpen) => {
+  const world = await typed(pair, `firewall-cmd ${option}`);
+
+  expect(verdict(world, 'node1', 'firewall 7788/tcp', true) === 'met').toBe(isOpen);
+  expect(verdict(world, 'node1', 'firewall 7788/tcp permanent', true)).not.toBe('met');
+});
+
 test('a label stands for its own device only', async () => {
   const commands = [
     'truncate -s 400M /a /b',

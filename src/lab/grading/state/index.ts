@@ -18,6 +18,7 @@ import { metaOf, optionOf, parameterOf } from '../../expressions/settings';
 import type { Behaviour } from '../../format/model';
 import { selectorName } from '../../format/selector-name';
 import { type Failure, NO_CLUSTER, noNode, noResource } from '../failure';
+import { admitsSenders } from './admission';
 import { isComparison, satisfies } from './amount';
 import { keysInSections } from './any-section';
 import { clusterEntries } from './cluster';
@@ -27,7 +28,6 @@ import { clusterLook, machineLook } from './look';
 import { MACHINE_TOPICS } from './machine';
 import { RELATION, resourceEntries } from './resource';
 import { plainSpelling } from './spelling';
-import { admitsVrrp } from './vrrp';
 
 export type { Entry };
 
@@ -120,7 +120,7 @@ function isSameDisk(world: World, one: string, other: string): boolean {
 }
 
 export function isHeld(world: World, { subject, key, value }: Entry): boolean {
-  if (value === true && admitsVrrp(world, subject, key)) return true;
+  if (value === true && admitsSenders(world, subject, key)) return true;
 
   const sections = keysInSections(world, subject, key).map((each) => isHeld(world, { subject, key: each, value }));
   if (sections.length > 0) return value === false ? sections.every(Boolean) : sections.some(Boolean);
