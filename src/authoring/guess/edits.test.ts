@@ -49,6 +49,7 @@ test.each([
   `${block(EDITOR)}변경 전${block('Require local')}변경 후${block('Allow from all')}`,
   `${block(EDITOR)}이 줄을${block('Require local')}다음과 같이 고칩니다.${block('Allow from all')}`,
   `${block(EDITOR)}In /etc/a.conf, change this line:${block('Require local')}to${block('Allow from all')}`,
+  `${block(EDITOR)}In /etc/a.conf, change this line:${block('Require local')}so that it reads:${block('Allow all')}`,
   `${block(EDITOR)}Write:${block(SETTING)}You then see:${block('Done.')}`,
   block(EDITOR, '# Add this line:', `# ${SETTING}`),
   block(`# ${EDITOR}`, '# grep id_source /etc/a.conf', SETTING),
