@@ -18,7 +18,7 @@ test('steps follow a renamed machine', () => {
 test.each([
   ['web2# touch c', 'web2# touch c', undefined],
   ['web2# touch c', '', 'web2# touch c'],
-  ['web1# touch c', 'web1# touch c', 'web1# touch c'],
+  ['web1-2# touch c', 'web1-2# touch c', undefined],
 ])('once web2 is renamed, the set-up %j that was guessed as %j is %j', (before, guess, wanted) => {
   const text = corrected(TEXT, { kind: 'settings', settings: { before, guessed: { before: checksum(guess) } } });
   const corrections = machineChanges(readExplicit(text), ['web1', 'web2'], ['web1', 'db']);

@@ -1,6 +1,5 @@
 import { isGuessed } from '../../../authoring/explicit/checksum';
 import type { Correction, ExplicitExercise } from '../../../authoring/explicit/model';
-import { isMentioned } from '../../../authoring/patterns';
 import { readAs } from '../../shared/notebook/readings';
 
 /** Lets the steps follow a machine that was renamed or removed. A step that loses its only machine becomes a question. */
@@ -28,7 +27,7 @@ export function machineChanges(
     });
 
   if (nodes && isAffected(nodes)) corrections.push({ kind: 'settings', settings: { nodes: followed(nodes) } });
-  if (isGuessed(settings, 'before') && gone.some((name) => isMentioned(settings.before ?? '', name)))
+  if (gone.length > 0 && isGuessed(settings, 'before'))
     corrections.push({ kind: 'settings', settings: { before: undefined } });
   return corrections;
 }

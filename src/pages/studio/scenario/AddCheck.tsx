@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef } from 'react';
 import type { OwnCheck } from '../../../authoring/scenario/model';
 import { useMessages } from '../../messages';
 import { usePendingEdit } from '../../shared/notebook/pending-edits';
@@ -18,8 +18,8 @@ interface Props {
 export function AddCheck({ groups, machines, add, close }: Props) {
   const { check: t, backToTests } = useMessages(scenarioMessages);
   const places: OwnCheck['on'][] = [...groups, ...machines.map((machine) => ({ machine }))];
-  const [isEdited, setEdited] = useState(false);
-  usePendingEdit(isEdited);
+  const fields = useRef<HTMLFormElement>(null);
+  usePendingEdit(true, () => !fields.current?.querySelector('input:valid'));
 
   const submit = (form: FormData) => {
     const field = (name: string) => String(form.get(name)).trim();
@@ -31,7 +31,7 @@ export function AddCheck({ groups, machines, add, close }: Props) {
 
   return (
     <Screen title={t.title} back={{ label: backToTests, close }}>
-      <form className={styles.check} action={submit} onChange={() => setEdited(true)}>
+      <form ref={fields} className={styles.check} action={submit}>
         <label htmlFor="check-text">{t.text}</label>
         <input id="check-text" name="text" required pattern=".*\S.*" autoComplete="off" placeholder={t.textExample} />
         <label htmlFor="check-command">{t.command}</label>
