@@ -73,8 +73,9 @@ export function useRemote() {
         const all = commandsIn(text);
         const left = useRemotePlace.getState();
         const open = placeIn(lab).position?.open ?? -1;
+        const isKept = left.lab === lab && useSession.getState().view.hasWork;
         setCommands(all);
-        setPlace({ at: resumedAt(all, open, left.lab === lab ? left.at : undefined), typed: false });
+        setPlace({ at: resumedAt(all, open, isKept ? left.at : undefined), typed: false });
       }, showError);
   }, [lab]);
 
