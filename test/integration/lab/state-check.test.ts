@@ -33,6 +33,7 @@ const admitting = (source: string) =>
 test.each([
   [admitting('192.168.90.0/24'), true],
   [admitting('192.168.90.120'), false],
+  [admitting('192.168.122.0/24'), false],
   ['--set-default-zone=trusted', false],
 ])('after firewall-cmd %s, a port is open to all other machines: %s', async (option, isOpen) => {
   const world = await typed(pair, `firewall-cmd ${option}`);

@@ -2,6 +2,7 @@
 import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import { firewallVerdict, type Packet } from '../../../network/firewall';
+import { resolveHost } from '../../../network/resolve';
 import { loadState } from '../../../programs/network/firewall/permanent';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -24,15 +25,19 @@ function* advertisementsTo(machine: Machine, world: World): Generator<Packet> {
   }
 }
 
-/** For the host and each other guest, its connections to a port over each network that it shares with a machine. */
+/** For the host and each other guest, its connections to a port: at the address of the machine's name, or else at any. */
 function connectionsTo(machine: Machine, world: World, port: number): Packet[][] {
   const ofHost = Object.values(world.networks).flatMap(({ address }) => address?.replace(/\/.*/, '') ?? []);
   const ofGuests = Object.values(world.machines)
     .filter((each) => each !== machine)
     .map(({ network }) => network.nics.flatMap(({ addresses }) => addresses[0]?.address ?? []));
 
+  const { nics } = machine.network;
+  const resolved = resolveHost(world, machine.name, machine.hostname);
+  const named = nics.filter(({ addresses: [own] }) => own && resolved[0] === own.address);
+
   const from = (sources: readonly string[]) =>
-    machine.network.nics.flatMap(({ name, addresses: [own] }) =>
+    (named.length > 0 ? named : nics).flatMap(({ name, addresses: [own] }) =>
       sources.flatMap((source): Packet[] =>
         own && inPrefix(source, own.address, own.prefix)
           ? [{ interface: name, source, destination: own.address, protocol: 'tcp', port }]
