@@ -63,8 +63,10 @@ test.each([
 test.each([
   [`Create /etc/b.conf:${block('size = 2')}At the next start you see:${block('size is 2')}`, 'size = 2'],
   [`${block(EDITOR)}Find:${block('Require local')}In /etc/a.conf, change it to:${block('Allow all')}`, 'Allow all'],
-])('%j writes only %j', async (text, line) => {
-  expect((await read(text)).steps.flatMap(({ file }) => file?.lines ?? [])).toEqual([line]);
+  [`In /etc/a.conf, change this line:${block('Require local')}to${block('Allow all')}`, ''],
+  [`${block(EDITOR, 'a = 1')}Create /etc/b.conf:${block('b = 2')}You then see:${block('b is 2')}`, 'a = 1,b = 2'],
+])('%j writes only %j', async (text, lines) => {
+  expect((await read(text)).steps.flatMap(({ file }) => file?.lines ?? []).join()).toBe(lines);
 });
 
 test('a described setting that the file lacks is not written', () => {

@@ -15,7 +15,8 @@ const NO_TEXT = /^\s*([.\s]{3,}|…|\W*(snip|생략|중략)\W*|:(wq|x)!?|\^D)\s*
 const ANNOTATIONS = /^\s*\d+:?\s+(?=[\w.-]+ ?=)|(?<=^[\s\d:]*[\w.-]+ ?= ?(?:"[^"]*"|[^\s"']+))\s+(?:#|<-|←|\/\/).*/g;
 /** "a=1 -> 2" and "a=1 -> a=2" */
 const OLD_VALUE = /^(\s*([\w.-]+) ?= ?)\S+ +(?:-+>|=+>|→) +(?:\2 ?= ?)?(?=[!-~]+\s*$)/;
-const CHANGED_TO = /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
+export const CHANGED_TO =
+  /^\W*(?:(?:and )?(?:change|replace) (?:it|them|this) )?(?:to|with|after|변경 ?후|수정 ?후)\W*$/i;
 
 export const proseOf = (stretch?: Stretch): string =>
   stretch?.[0].kind === 'prose' ? stretch[0].lines.join('\n') : '';

@@ -4,7 +4,7 @@ import { readWords } from '../explicit/words';
 import { type Aside, blockAside, commandAside, commentAside, isWarning, sectionAside } from './asides';
 import type { Cast } from './cast';
 import { isInputFor } from './dialogues';
-import { editOf, isFileText, proseOf, type ShownEdit, shownEdit } from './edits';
+import { CHANGED_TO, editOf, isFileText, proseOf, type ShownEdit, shownEdit } from './edits';
 import { type Entry, editorEntry, entriesOf, inlineEntries } from './entries';
 import { captionOf, fileOf, isWrittenNotTyped } from './file-texts';
 import type { IsCommand } from './known-commands';
@@ -153,9 +153,9 @@ export function passagesOf(text: string, isCommand: IsCommand, cast: Cast): Pass
       return { part, commands: placed.map((command, index) => withEdit(command, entries[index] as Entry, at)) };
     }
 
-    const mayBeOld = isFileText(found[at + 2]) && editedFile(found[at - 2]?.[1].at(-1)?.command ?? '');
-    const isNewText = isFileText(found[at]) && !consumed.has(part.lines) && !mayBeOld;
-    const path = isNewText ? fileOf(part, proseAt(at - 1)) : undefined;
+    const named = isFileText(found[at]) && !consumed.has(part.lines) ? fileOf(part, proseAt(at - 1)) : undefined;
+    const hasRival = isFileText(found[at + 2]) && named === editedFile(found[at - 2]?.[1].at(-1)?.command ?? '');
+    const path = hasRival || CHANGED_TO.test(proseAt(at + 1)) ? undefined : named;
     const shown = path ? [{ ...editorEntry(path, part.line), comments: captionOf(part), output: [...part.lines] }] : [];
     const all = [...entries, ...shown];
     const commands = placer.place(all).map((placement, index): Command => {
