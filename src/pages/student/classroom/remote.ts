@@ -73,11 +73,17 @@ export function useRemote() {
         const all = commandsIn(text);
         const left = useRemotePlace.getState();
         const open = placeIn(lab).position?.open ?? -1;
-        const isKept = left.lab === lab && useSession.getState().view.hasWork;
         setCommands(all);
-        setPlace({ at: resumedAt(all, open, isKept ? left.at : undefined), typed: false });
+        setPlace({ at: resumedAt(all, open, left.lab === lab ? left.at : undefined), typed: false });
       }, showError);
   }, [lab]);
+
+  // Starting over takes back what the commands did.
+  useEffect(() =>
+    useSession.subscribe(({ view }, before) => {
+      if (view.labId === before.view.labId && before.view.hasWork && !view.hasWork) moveTo(0);
+    }),
+  );
 
   useTypedCommand(typed ? command?.machine : undefined, (isOver) => moveTo(isOver ? at + 1 : at));
 
