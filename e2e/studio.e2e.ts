@@ -170,6 +170,8 @@ test('the manual is read offline, by keyboard', async ({ page, context }) => {
   const heading = (name: string) => manual.getByRole('heading', { name, exact: true });
   await expect(heading('For instructors')).toBeFocused();
   await page.keyboard.press('Tab');
+  await expect(manual.getByRole('link', { name: '한국어' }).and(page.locator(':focus'))).toBeVisible();
+  await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await expect(heading('HTTPS')).toBeFocused();
   await manual.getByRole('navigation').getByRole('link', { name: 'Writing labs' }).press('Enter');
